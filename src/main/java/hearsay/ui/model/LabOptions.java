@@ -149,12 +149,9 @@ public record LabOptions(
   /// @param file null for a built-in lesson
   /// @param typedSeed the value of `--seed`, such as a student's name; empty if none was given
   public record FirstLesson(Lesson lesson, @Nullable Path file, long seed, String typedSeed) {
-    /// Starts the lesson on the running cluster, which must already have the lesson's setup.
+    /// Starts or continues the lesson. The running cluster must already have the lesson's setup.
     public void begin(Lessons lessons) {
-      lessons.play(lesson);
-      if (file != null) {
-        lessons.reloader().follow(file, seed, lesson);
-      }
+      lessons.play(lesson, file, seed);
     }
   }
 
@@ -166,11 +163,11 @@ public record LabOptions(
                 ? Optional.of(LessonStamp.of(playing.lesson(), lessons.handIn().seed()))
                 : Optional.empty());
     if (setup.seed != null) {
-      lessons.useSeed(setup.seed);
+      lessons.assign(setup.seed, source.lesson == null ? "" : source.lesson.typedSeed());
     }
     if (source.lesson != null) {
       sessions.labelWith(source.lesson.typedSeed());
-      lessons.handIn().assign(source.lesson.seed(), source.lesson.typedSeed());
+      lessons.handIn().whenForgotten(() -> sessions.labelWith(""));
       source.lesson.begin(lessons);
       Optional.ofNullable(source.lesson.file()).ifPresent(sessions.activity()::useDirectoryOf);
     }

@@ -3,10 +3,10 @@ package hearsay.ui.model;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.run.Callback;
-import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
+import hearsay.ui.model.lesson.Attempts;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
@@ -148,14 +148,14 @@ public final class Presets {
         TEXTS.get("preset.opening"),
         progress -> {
           var preset = WindowPreset.read(file);
-          long seed = System.nanoTime();
-          var lesson = lesson(preset, seed);
-          return () -> show(preset, lesson, seed, name(file));
+          var lesson = lessonKey(preset);
+          return () -> show(preset, lesson, name(file));
         },
         this::failed);
   }
 
-  private static Optional<Lesson> lesson(WindowPreset preset, long seed) throws IOException {
+  /// Returns the key of the preset's lesson, once that has proved to be valid.
+  private static Optional<String> lessonKey(WindowPreset preset) throws IOException {
     if (preset.lesson().isEmpty()) {
       return Optional.empty();
     }
@@ -165,16 +165,17 @@ public final class Presets {
         !library.ids().contains(name) && (name.contains(".") || Files.exists(Path.of(name)));
     var read =
         isFile
-            ? LessonFile.read(Path.of(name), seed)
-            : library.find(library.idOf(name), seed).orElseThrow();
+            ? LessonFile.read(Path.of(name), 0)
+            : library.find(library.idOf(name), 0).orElseThrow();
     if (read.lesson().isEmpty()) {
       throw new IOException(
           read.problems().stream().filter(Problem::isFatal).findFirst().orElseThrow().toString());
     }
-    return read.lesson();
+    return Optional.of(
+        isFile ? Attempts.key(Path.of(name)) : read.lesson().get().id());
   }
 
-  private void show(WindowPreset preset, Optional<Lesson> lesson, long seed, String name) {
+  private void show(WindowPreset preset, Optional<String> lesson, String name) {
     var start = preset.start();
     var isSame = choice.fileName().isEmpty() && current.nodes().equals(start.cluster());
     Runnable look =
@@ -187,7 +188,7 @@ public final class Presets {
       modes.startNew(
           () -> {
             look.run();
-            lessons.start(lesson.get(), seed);
+            lessons.resume(lesson.get());
           });
     } else if (!isSame && choice.gossip().isAvailable(start.cluster().gossipMode())) {
       modes.startNew(

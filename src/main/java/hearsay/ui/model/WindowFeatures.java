@@ -9,13 +9,10 @@ import java.util.stream.Stream;
 /// Gives the [ModeSwitch] access to the features that depend on it.
 record WindowFeatures(LabViewModel lab) implements ModeSwitch.Features {
 
-  /// Free clicks do not count, and Practice saves its answers with the settings.
+  /// Free clicks do not count, and the answers of lessons and Practice are kept in the settings.
   @Override
   public List<UnsavedWork> unsaved() {
-    return Stream.of(
-            lab.storyFiles().unsaved(),
-            lab.lessons().unsavedAnswers(lab.sessions()),
-            lab.sessions().unsavedBookmarks())
+    return Stream.of(lab.storyFiles().unsaved(), lab.sessions().unsavedBookmarks())
         .flatMap(List::stream)
         .toList();
   }

@@ -13,8 +13,9 @@ import javafx.util.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A debounced writer that merges each change into the settings file shortly afterwards, so that it
-/// is not lost if the process is killed. Create instances on the JavaFX thread.
+/// Merges each change into the settings file, so that it is not lost if the process is killed. A
+/// lesson's answer is written at once, and anything else within a second. Create instances on the
+/// JavaFX thread.
 final class SettingsSaver {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsSaver.class);
   private static final Duration DELAY = Duration.seconds(1);
@@ -22,7 +23,7 @@ final class SettingsSaver {
   private final SettingsFile file;
   private final LabViewModel lab;
   private final SerialExecutor disk = new SerialExecutor("hearsay-settings");
-  private final PauseTransition debounce = new PauseTransition(DELAY);
+  private final PauseTransition delay = new PauseTransition(DELAY);
 
   /// The window's settings at the last successful save. Used only by the `disk` thread.
   private LabSettings written;
@@ -33,8 +34,9 @@ final class SettingsSaver {
     this.file = file;
     this.lab = lab;
     written = initial;
-    debounce.setOnFinished(event -> write());
-    InvalidationListener changed = property -> debounce.playFromStart();
+    delay.setOnFinished(event -> write());
+    // A running delay is not restarted, or constant typing would put the write off for ever.
+    InvalidationListener changed = property -> delay.play();
     Stream.of(
             Stream.of(lab.start().chosenProperty(), lab.notes().placeProperty()),
             lab.appearance().savedProperties(),
@@ -42,6 +44,7 @@ final class SettingsSaver {
             lab.panes().savedProperties())
         .flatMap(each -> each)
         .forEach(property -> property.addListener(changed));
+    lab.activity().onAttemptsChanged(this::write);
     stage.setOnHiding(event -> write());
   }
 

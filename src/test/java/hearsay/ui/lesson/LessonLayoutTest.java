@@ -94,7 +94,7 @@ class LessonLayoutTest {
     var lesson = file.lesson().orElseThrow();
     onFx(
         () -> {
-          model.lessons().play(lesson);
+          model.lessons().play(lesson, null, 1);
           return true;
         });
     until(model, () -> !model.isBusy());

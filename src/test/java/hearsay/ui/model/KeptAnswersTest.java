@@ -3,19 +3,33 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Named.named;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.expression.Value;
+import hearsay.teach.lesson.file.LessonFile;
+import hearsay.teach.lesson.file.Problem;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.play.Phase;
+import hearsay.teach.lesson.vote.ClassVote;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Topic;
+import hearsay.ui.model.lesson.Attempts.KeptFile;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.StudyPlan.Next;
+import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.settings.SavedAttempt;
+import hearsay.ui.model.settings.SettingsFile;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
@@ -23,21 +37,23 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Unsaved lesson answers are kept, or discarded only after a question.
+/// The answers of a lesson are kept without a question, also when Hearsay is closed.
 class KeptAnswersTest {
   private static final String LESSON =
-      SmallLesson.of(
-          "rule: pn, nodes: 2, topology: mesh, hop: 0 ms",
-          """
-          - say: {en: First.}
-            do: [manual on, n1+3]
-            ask: {form: number, answer: value(n2), reveal: {do: ["n1>n2"], say: {en: So.}}}
-          - say: {en: Second.}
-            do: [n2+4]
-            ask: {form: number, answer: value(n1), reveal: {do: ["n2>n1"], say: {en: So.}}}
-          """);
+      "vary: {a: [1, 2], b: [1, 2, 3]}\n"
+          + SmallLesson.of(
+              "rule: pn, nodes: 2, topology: mesh, hop: 0 ms",
+              """
+              - say: {en: "First {a} {b}."}
+                do: [manual on, n1+3]
+                ask: {form: number, answer: value(n2), reveal: {do: ["n1>n2"], say: {en: So.}}}
+              - say: {en: Second.}
+                do: [n2+4]
+                ask: {form: number, answer: value(n1), reveal: {do: ["n2>n1"], say: {en: So.}}}
+              """);
 
   @TempDir private Path folder;
   private PlayedLesson played;
@@ -105,7 +121,6 @@ class KeptAnswersTest {
     finish();
     var before = answers();
     watch();
-    assertThat(mayQuit()).isFalse();
     lessons.practice().open();
     lessons.practice().close();
     played.lab().pulse();
@@ -149,14 +164,14 @@ class KeptAnswersTest {
   @MethodSource("exits")
   @Tag("long")
   void leavingKeepsTheAnswersWithoutAsking(Consumer<LabViewModel> exit) {
-    var lesson = played.view().lesson();
+    var key = lessons.key().orElseThrow();
     Runnable leaveAndReturn =
         () -> {
           exit.accept(model);
           played.lab().pulse();
           assertThat(prompt()).isEmpty();
-          assertThat(mayQuit()).isFalse();
-          lessons.start(lesson, 12345);
+          assertThat(mayQuit()).isTrue();
+          lessons.resume(key);
         };
     answer(3, Phase.ASKING);
     lessons.toggle(); // unlocks the commands
@@ -165,63 +180,267 @@ class KeptAnswersTest {
     answer(7, Phase.FINISHED);
     assertThat(lessons.score(played.view()).orElseThrow().points()).isEqualTo(2);
     var before = answers();
-    assertThat(before.seed()).isNotEqualTo(12345);
     leaveAndReturn.run();
     played.until(Phase.FINISHED);
     assertThat(answers()).isEqualTo(before);
     lessons.backTo(1);
-    played.lab().pulse();
-    assertThat(played.lab().value("n2")).isEqualTo(3);
+    played.lab().until(() -> played.lab().value("n2") == 3);
   }
 
   @Test
   void answerThatWasNotYetRevealedIsRevealedOnReturn() throws IOException {
     draft(3);
     lessons.commit();
-    lessons.close();
+    quitAndStart();
     played.open(LESSON, Phase.REVEALED);
     assertThat(answers().pages().get(1).result()).isEqualTo(SavedAnswers.Result.CORRECT);
   }
 
-  @Test
-  void restartAsksOnceBeforeItDiscardsAnswers() {
-    finish();
-    long seed = answers().seed();
-    model.run().startOver();
-    assertThat(played.phase()).isEqualTo(Phase.FINISHED);
-    model.gate().confirmation().chooseAlternative();
-    played.until(Phase.ASKING);
-    assertThat(answers().seed()).isEqualTo(seed);
+  /// Opens a new window with what the settings file would hold.
+  private void quitAndStart() throws IOException {
+    quitAndStart(UnaryOperator.identity());
+  }
+
+  private void quitAndStart(UnaryOperator<String> damage) throws IOException {
     assertThat(mayQuit()).isTrue();
+    var file = new SettingsFile(folder.resolve("settings.json"));
+    file.save(model.settings());
+    Files.writeString(file.path(), damage.apply(Files.readString(file.path())));
+    played.close();
+    var loaded = file.load();
+    assertThat(loaded.error()).isEmpty();
+    played = new PlayedLesson(folder, loaded.settings());
+    model = played.lab().model();
+    lessons = played.lessons();
+  }
+
+  private void then(Runnable press, Phase phase) {
+    press.run();
+    played.lab().pulse();
+    played.until(phase);
+    assertThat(prompt()).isEmpty();
+  }
+
+  private int page() {
+    return played.view().progress().shownPage() + 1;
+  }
+
+  /// Returns the values of the variables `a` and `b`.
+  private List<Integer> variant() {
+    var text = played.view().lesson().pages().getFirst().text().in("en");
+    return Stream.of(text.split("\\D+")).skip(1).map(Integer::valueOf).toList();
+  }
+
+  private static List<Integer> after(List<Integer> variant) {
+    return List.of(variant.getFirst() % 2 + 1, variant.getLast() % 3 + 1);
+  }
+
+  private String savedFile() throws IOException {
+    var file = folder.resolve("answers.txt");
+    lessons.handIn().studentProperty().set("Ada");
+    lessons.handIn().saver(played.view(), file).write(_ -> {});
+    return Files.readString(file);
+  }
+
+  private void assertDropped() {
+    assertThat(page()).isOne();
+    assertThat(played.view().progress().visits().getFirst().answer()).isNull();
+    assertThat(played.lab().caption().text())
+        .isEqualTo(Texts.of(Lessons.class, "attempts").get("dropped"));
   }
 
   @Test
-  void anotherVersionOfTheFileAsksFirst() throws IOException {
-    finish();
+  void continueReturnsToAFileAfterItsLastAnswer() throws IOException {
+    answer(99, Phase.ASKING);
+    var before = answers();
+    quitAndStart();
+    assertThat(lessons.attempts().files())
+        .containsExactly(new KeptFile(folder.resolve("small.yaml").toString(), "Small"));
+    then(lessons.study()::proceed, Phase.ASKING);
+    assertThat(page()).isEqualTo(2);
+    assertThat(answers()).isEqualTo(before);
+
+    lessons.back();
+    played.lab().until(() -> played.lab().value("n2") == 3);
+    assertThat(lessons.comparison().find(played.view(), ClassVote.NONE)).isEmpty();
+    lessons.next();
+    answer(7, Phase.FINISHED);
+    assertThat(lessons.score(played.view()).orElseThrow().missedPages()).containsExactly(1);
+  }
+
+  @Test
+  void continueReturnsToABundledLessonThatWasOnlyOpened() throws IOException {
+    var id = Course.TOPICS.get(1).lesson();
+    lessons.resume(id);
+    played.lab().until(() -> lessons.key().equals(Optional.of(id)) && isWaitingForStudent());
+    var lesson = played.view().lesson();
+    quitAndStart();
+    assertThat(lessons.unfinishedTitle(id)).contains(lessons.text(lesson.title()));
+    lessons.study().proceed();
+    played.lab().until(this::isWaitingForStudent);
+    assertThat(played.view().lesson()).isEqualTo(lesson);
+    assertThat(page()).isOne();
+  }
+
+  @Test
+  void pageWithoutATaskIsShownAgain() throws IOException {
     lessons.close();
-    lessons.open(played.write(LESSON.replace("n1+3", "n1+5")));
-    played.lab().until(() -> !prompt().isEmpty());
-    assertThat(lessons.unsaved()).hasSize(1);
+    played.lab().pulse();
+    played.open(LESSON.replace("steps:\n", "steps:\n  - say: {en: Read this.}\n"), Phase.READY);
+    quitAndStart();
+    lessons.study().proceed();
+    played.lab().until(this::isWaitingForStudent);
+    assertThat(page()).isOne();
+  }
+
+  private boolean isWaitingForStudent() {
+    played.lab().sleep(Lessons.REVEAL_HOLD_NANOS);
+    return played.phase() != null && !played.phase().isWaiting();
   }
 
   @Test
-  void answersCountAsSavedOnlyOnceTheyAreWritten() {
+  void finishedHomeworkWritesTheSameFileInALaterWindow() throws IOException {
+    lessons.assign(4, "Ada");
+    then(() -> lessons.open(folder.resolve("small.yaml")), Phase.ASKING);
+    lessons.answer().reasonProperty().set("Çünkü \"so\"");
     finish();
-    save(folder.resolve("small.yaml/answers.txt"));
-    assertThat(mayQuit()).isFalse();
-    save(folder.resolve("answers.txt"));
-    assertThat(mayQuit()).isTrue();
-    lessons.close();
-    assertThat(lessons.unsaved()).isEmpty();
-  }
-
-  private void save(Path file) {
-    model.sessions().export(file, lessons.handIn().saver(played.view(), file));
-    played.lab().until(() -> model.sessions().progressProperty().get().isEmpty());
+    var before = savedFile();
+    quitAndStart();
+    played.open(LESSON, Phase.FINISHED);
+    assertThat(savedFile()).isEqualTo(before).contains("Seed: 4 (--seed Ada)", "Çünkü");
+    then(lessons::restart, Phase.ASKING);
+    assertThat(answers().seed()).isEqualTo(4);
   }
 
   @Test
-  void presentingWithNextLeavesNothingToAskAbout() {
+  void eachAssignedSeedHasItsOwnAttempt() throws IOException {
+    launchWithSeed(4, Phase.ASKING);
+    finish();
+    launchWithSeed(10, Phase.ASKING); // the same variant
+    assertThat(page()).isOne();
+    answer(3, Phase.ASKING);
+    launchWithSeed(4, Phase.FINISHED);
+    assertThat(answers().seed()).isEqualTo(4);
+  }
+
+  private void launchWithSeed(long seed, Phase phase) throws IOException {
+    quitAndStart();
+    lessons.assign(seed, "student " + seed);
+    launch(seed, phase);
+  }
+
+  private void launch(long seed, Phase phase) {
+    var file = folder.resolve("small.yaml");
+    var lesson = LessonFile.read(file, seed).lesson().orElseThrow();
+    then(() -> lessons.play(lesson, file, seed), phase);
+  }
+
+  @Test
+  void lessonOnTheCommandLineContinuesInTheKeptVariant() throws IOException {
+    answer(3, Phase.ASKING);
+    var before = answers();
+    quitAndStart();
+    launch(before.seed() + 1, Phase.ASKING);
+    assertThat(answers()).isEqualTo(before);
+  }
+
+  @Test
+  void eachNewAttemptMovesEveryVariableOn() throws IOException {
+    var key = lessons.key().orElseThrow();
+    var first = variant();
+    finish();
+    quitAndStart();
+    then(() -> lessons.retake(key), Phase.ASKING);
+    assertThat(variant()).isEqualTo(after(first));
+    assertThat(page()).isOne();
+    for (int attempt = 0; attempt < 3; attempt++) {
+      var before = variant();
+      then(lessons::restart, Phase.ASKING);
+      assertThat(variant()).isEqualTo(after(before));
+    }
+  }
+
+  @Test
+  void answersStayUntilTheNewAttemptHasOneOfItsOwn() throws IOException {
+    var key = lessons.key().orElseThrow();
+    finish();
+    var homework = answers();
+    then(lessons::restart, Phase.ASKING);
+    lessons.skip();
+    played.lab().until(() -> page() == 2 && played.phase() == Phase.ASKING);
+    quitAndStart();
+    then(() -> lessons.resume(key), Phase.FINISHED);
+    assertThat(answers()).isEqualTo(homework);
+
+    then(() -> lessons.retake(key), Phase.ASKING);
+    assertThat(page()).as("the question that was skipped is not asked again").isEqualTo(2);
+    answer(7, Phase.FINISHED);
+    var retaken = answers();
+    quitAndStart();
+    then(() -> lessons.resume(key), Phase.FINISHED);
+    assertThat(answers()).isEqualTo(retaken).isNotEqualTo(homework);
+  }
+
+  @Test
+  void changedLessonStartsAgain() throws IOException {
+    finish();
+    quitAndStart();
+    played.open(LESSON.replace("n1+3", "n1+5"), Phase.ASKING);
+    assertDropped();
+    assertThat(model.activity().attempts()).noneMatch(SavedAttempt::hasOwnWork);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"\"hints\"|\"tips\"", "\"99\"|\"x\"", "\"pages\" : [|\"pages\" : [7,"})
+  void damagedAttemptCostsNothingElse(String intact, String damaged) throws IOException {
+    finish();
+    model.activity().solvedProblems().add("merge easy 1");
+    quitAndStart(text -> text.replace(intact, damaged));
+    assertThat(model.activity().solvedProblems()).containsExactly("merge easy 1");
+    played.open(LESSON, Phase.ASKING);
+    assertDropped();
+  }
+
+  @Test
+  void continueLeadsOnIfTheFileIsGoneAndItsAnswersStay() throws IOException {
+    answer(3, Phase.ASKING);
+    quitAndStart();
+    var file = folder.resolve("small.yaml");
+    Files.delete(file);
+    lessons.study().proceed();
+    played.lab().pulse();
+    assertThat(lessons.study().planProperty().get().next()).isInstanceOf(Next.InTopic.class);
+    assertThat(model.notices().shown())
+        .extracting(Notice::text)
+        .containsExactly(Texts.of(Lessons.class, "attempts").get("gone", file));
+    played.open(LESSON, Phase.ASKING);
+    assertThat(page()).isEqualTo(2);
+  }
+
+  @Test
+  void copyWithABundledIdSharesNothingWithTheBundledLesson() throws IOException {
+    var id = Course.TOPICS.getFirst().lesson();
+    lessons.close();
+    played.lab().pulse();
+    played.open(LESSON.replace("id: small", "id: " + id), Phase.ASKING);
+    answer(3, Phase.ASKING);
+    assertThat(lessons.unfinishedTitle(id)).isEmpty();
+    answer(7, Phase.FINISHED);
+    assertThat(lessons.bestScore(id)).isEmpty();
+    assertThat(lessons.study().hasPassed(id)).isFalse();
+  }
+
+  @Test
+  void lessonThatWasOnlyPresentedOpensOnItsFirstPage() throws IOException {
+    present();
+    quitAndStart();
+    played.open(LESSON, Phase.ASKING);
+    assertThat(page()).isOne();
+  }
+
+  private void present() {
     played
         .lab()
         .until(
@@ -230,8 +449,55 @@ class KeptAnswersTest {
               model.steps().next();
               return played.phase() == Phase.FINISHED;
             });
-    assertThat(mayQuit()).isTrue();
-    lessons.restart();
-    assertThat(prompt()).isEmpty();
+  }
+
+  @Test
+  void votesOfAClassAreNobodysAnswers() {
+    var quiz =
+        SmallLesson.of(
+            "rule: pn, nodes: 2, topology: mesh, hop: 0 ms",
+            """
+            - say: {en: First.}
+              do: [manual on, n1+3]
+              ask: {form: number, answer: value(n1), reveal: {say: {en: So.}}}
+            - say: {en: Second.}
+              ask:
+                form: choice
+                vote: yes
+                options:
+                  - {text: {en: Three.}, right: value(n1) = 3}
+                  - {text: {en: Four.}, right: value(n1) = 4}
+                reveal: {say: {en: So.}}
+            """);
+    var id = Course.LESSONS.getFirst();
+    var read = LessonFile.read(quiz.replace("id: small", "id: " + id), "quiz.yaml", 1);
+    assertThat(read.problems()).noneMatch(Problem::isFatal);
+    var before = model.activity().attempts();
+    then(() -> lessons.start(read.lesson().orElseThrow()), Phase.ASKING);
+    lessons.skip();
+    played.lab().until(() -> page() == 2 && played.phase() == Phase.ASKING);
+    lessons.askClass();
+    lessons.votes().count(0, 12);
+    lessons.reveal();
+    turnPage(Phase.FINISHED);
+    assertThat(model.activity().attempts()).isEqualTo(before);
+    assertThat(lessons.bestScore(id)).isEmpty();
+  }
+
+  @Test
+  void forgettingLeavesNothingOfTheStudent() throws IOException {
+    lessons.assign(4, "Ada");
+    then(() -> lessons.open(folder.resolve("small.yaml")), Phase.ASKING);
+    lessons.answer().reasonProperty().set("Ada thinks so");
+    answer(3, Phase.ASKING);
+    lessons.handIn().studentProperty().set("Ada");
+    lessons.study().askToForget();
+    model.gate().confirmation().confirm();
+    played.lab().pulse();
+    assertThat(lessons.handIn().studentProperty().get()).isEmpty();
+    assertThat(model.activity().attempts()).isEmpty();
+    played.open(LESSON, Phase.ASKING);
+    quitAndStart();
+    assertThat(folder.resolve("settings.json")).content().doesNotContain("Ada");
   }
 }

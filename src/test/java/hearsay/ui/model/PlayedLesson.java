@@ -1,19 +1,28 @@
 package hearsay.ui.model;
 
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Topology;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.settings.LabSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// A lesson beside a real cluster, without any toolkit: the test plays it.
 public final class PlayedLesson implements AutoCloseable {
-  private final PulsedLab lab = new PulsedLab();
+  private final PulsedLab lab;
   private final Path file;
 
   /// @param directory where the lesson's file is to be
   public PlayedLesson(Path directory) throws IOException {
+    this(directory, LabSettings.DEFAULT);
+  }
+
+  PlayedLesson(Path directory, LabSettings remembered) throws IOException {
+    lab = new PulsedLab(new ClusterSettings(3, Rule.PN, Topology.MESH, 0, 1), remembered);
     file = directory.resolve("small.yaml");
   }
 

@@ -4,7 +4,6 @@ import hearsay.base.text.Texts;
 import hearsay.ui.model.mode.SaveDialogs;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Questions and dialogs for tests.
 public final class Prompts {
@@ -22,19 +21,11 @@ public final class Prompts {
   ///
   /// @param opened receives "story" or "recording" for each dialog
   public static SaveDialogs choosingStory(Path file, List<String> opened) {
-    return new SaveDialogs() {
-      @Override
-      public void chooseFile(String suggestedName, Consumer<Path> then) {
-        boolean isStory = suggestedName.endsWith(".story");
-        opened.add(isStory ? "story" : "recording");
-        if (isStory) {
-          then.accept(file);
-        }
-      }
-
-      @Override
-      public void askStudentName(Consumer<String> then) {
-        throw new AssertionError("no answers are being saved");
+    return (suggestedName, then) -> {
+      boolean isStory = suggestedName.endsWith(".story");
+      opened.add(isStory ? "story" : "recording");
+      if (isStory) {
+        then.accept(file);
       }
     };
   }

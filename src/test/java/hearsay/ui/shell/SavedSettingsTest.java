@@ -185,7 +185,14 @@ class SavedSettingsTest {
         false,
         null,
         new LabSettings.Activity(
-            files, lessons, List.of(), List.of(), List.of(), List.of(), SavedStudy.NONE));
+            files,
+            lessons,
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            SavedStudy.NONE));
   }
 
   private StartedLab open(LabOptions options) throws IOException {

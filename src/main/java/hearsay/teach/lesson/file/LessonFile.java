@@ -26,7 +26,9 @@ public final class LessonFile {
   private LessonFile() {}
 
   /// A parsed lesson and its problems in file order. `lesson` is empty if any problem is fatal.
-  public record Result(Optional<Lesson> lesson, List<Problem> problems) {
+  ///
+  /// @param nextSeed the seed of the variant in which every variable has its next value
+  public record Result(Optional<Lesson> lesson, List<Problem> problems, long nextSeed) {
     public Result {
       problems = List.copyOf(problems);
     }
@@ -36,7 +38,7 @@ public final class LessonFile {
     try {
       return read(text(file), file.toString(), seed);
     } catch (IOException unreadable) {
-      return new Result(Optional.empty(), List.of(unreadable(file, unreadable)));
+      return new Result(Optional.empty(), List.of(unreadable(file, unreadable)), seed);
     }
   }
 
@@ -92,9 +94,9 @@ public final class LessonFile {
   }
 
   /// A best-effort parse result, whose lesson may be incomplete if there were errors.
-  record Attempt(ParseContext context, Optional<Lesson> lesson, long variants) {
+  record Attempt(ParseContext context, Optional<Lesson> lesson, long variants, long nextSeed) {
     Result result() {
-      return new Result(lesson.filter(_ -> !context.hasFailed()), context.problems());
+      return new Result(lesson.filter(_ -> !context.hasFailed()), context.problems(), nextSeed);
     }
   }
 
@@ -108,7 +110,11 @@ public final class LessonFile {
     if (!context.hasFailed()) {
       lesson.ifPresent(read -> check(read, reader.orElseThrow().asksForLog(), context));
     }
-    return new Attempt(context, lesson, reader.map(LessonReader::variants).orElse(1L));
+    return new Attempt(
+        context,
+        lesson,
+        reader.map(LessonReader::variants).orElse(1L),
+        reader.map(it -> it.nextSeed(seed)).orElse(seed));
   }
 
   private static void check(Lesson lesson, boolean asksForLog, ParseContext context) {

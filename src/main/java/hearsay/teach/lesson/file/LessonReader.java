@@ -127,6 +127,10 @@ final class LessonReader {
         .reduce(1, (count, size) -> count > Long.MAX_VALUE / size ? Long.MAX_VALUE : count * size);
   }
 
+  long nextSeed(long seed) {
+    return Variant.nextSeed(choices(), seed);
+  }
+
   /// Returns the possible values of each variable. Values cannot contain other variables.
   private Map<String, List<String>> choices() {
     var choices = new TreeMap<String, List<String>>();

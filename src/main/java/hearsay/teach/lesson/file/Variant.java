@@ -30,6 +30,21 @@ record Variant(Map<String, String> values) {
     return new Variant(values);
   }
 
+  /// Returns the seed at which every variable has the value after the one that `seed` picks. The
+  /// first value follows the last.
+  static long nextSeed(Map<String, List<String>> choices, long seed) {
+    long next = 0;
+    long weight = 1;
+    long rest = seed;
+    for (var values : new TreeMap<>(choices).values()) {
+      int count = values.size();
+      next += weight * ((Math.floorMod(rest, count) + 1) % count);
+      weight *= count;
+      rest = Math.floorDiv(rest, count);
+    }
+    return next;
+  }
+
   static List<String> names(String text) {
     return NAME.matcher(text).results().map(name -> name.group(1)).toList();
   }

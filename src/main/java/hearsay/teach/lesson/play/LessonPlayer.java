@@ -117,7 +117,8 @@ public final class LessonPlayer {
     }
   }
 
-  /// Returns the student's work so far, at the start of the first page that is not complete.
+  /// Returns the student's work so far, at the start of the first page that is not complete. A page
+  /// without a task is complete only once it has been left, because it may not have been read.
   public Progress checkpoint() {
     var kept = new ArrayList<>(visits);
     if (phase.isDone()) {
@@ -126,7 +127,7 @@ public final class LessonPlayer {
     if (progress().isComplete(lesson)) {
       return new Progress(kept.size(), Phase.FINISHED, kept, false, false);
     }
-    if (phase.isDone()) {
+    if (phase.isDone() && !(page().task() instanceof Task.Read)) {
       kept.add(PageVisit.BEGUN);
     }
     return new Progress(kept.size() - 1, Phase.ENTERING, kept, false, false);
@@ -328,17 +329,7 @@ public final class LessonPlayer {
   }
 
   private PageVisit.Outcome outcome(Task.Question question, PageVisit visit) {
-    var key = AnswerKey.of(question, snapshots);
-    var answer = visit.answer();
-    if (answer == null) {
-      return new PageVisit.Outcome(key, false, LocalizedText.NONE);
-    }
-    var because =
-        question.form() == Page.Form.CHOICE
-                && answer.prediction() instanceof Value.Count(var number)
-            ? question.options().get(number.intValueExact() - 1).feedback()
-            : LocalizedText.NONE;
-    return new PageVisit.Outcome(key, key.accepts(answer.prediction()), because);
+    return PageVisit.Outcome.of(question, AnswerKey.of(question, snapshots), visit.answer());
   }
 
   /// Moves forward one page. A new page is entered only if the current one is complete.

@@ -1,6 +1,7 @@
 package hearsay.teach.lesson.play;
 
 import hearsay.teach.lesson.LocalizedText;
+import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,20 @@ public record PageVisit(
 
   /// The correct answer and whether the student predicted it. Only multiple-choice questions have
   /// feedback.
-  public record Outcome(AnswerKey key, boolean isRight, LocalizedText feedback) {}
+  public record Outcome(AnswerKey key, boolean isRight, LocalizedText feedback) {
+    /// Compares an answer, if one was given, with the key.
+    public static Outcome of(Page.Task.Question question, AnswerKey key, @Nullable Answer answer) {
+      if (answer == null) {
+        return new Outcome(key, false, LocalizedText.NONE);
+      }
+      var because =
+          question.form() == Page.Form.CHOICE
+                  && answer.prediction() instanceof Value.Count(var number)
+              ? question.options().get(number.intValueExact() - 1).feedback()
+              : LocalizedText.NONE;
+      return new Outcome(key, key.accepts(answer.prediction()), because);
+    }
+  }
 
   PageVisit left(long position) {
     return new PageVisit(

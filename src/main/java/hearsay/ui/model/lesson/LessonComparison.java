@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.teach.lesson.AlternativeSetup;
+import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.Page.Option;
 import hearsay.teach.lesson.Page.Task.Question;
@@ -17,15 +18,20 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.setup.Comparison;
+import hearsay.ui.model.task.BackgroundWork;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Chooses the cluster state to show with a lesson page: the live state, the state on an earlier
 /// page, or a what-if scenario. A what-if scenario is a simulation in which a wrong answer would be
@@ -33,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// Application thread only.
 public final class LessonComparison {
   private static final Texts TEXTS = Texts.of(LessonComparison.class);
+  private static final Texts ATTEMPTS = Texts.of(LessonComparison.class, "attempts");
+  private static final Logger LOG = LoggerFactory.getLogger(LessonComparison.class);
 
   /// The random seed of what-if scenarios. The outcome of a lesson does not depend on this seed.
   private static final long SEED = 1;
@@ -42,8 +50,16 @@ public final class LessonComparison {
   private final Comparison twin;
   private final ReadOnlyObjectWrapper<@Nullable Option> shown = new ReadOnlyObjectWrapper<>();
 
-  /// The cluster's journal for each completed lesson page.
+  private final BackgroundWork modelRuns = new BackgroundWork();
+
+  /// The cluster's journal for each page that was completed since the lesson was opened.
   private final List<Journal> journals = new ArrayList<>();
+
+  /// The number of pages that were complete when the lesson was opened.
+  private int earlierPages;
+
+  /// Counts the changes of what is shown, so that a model run can tell that it is no longer wanted.
+  private final AtomicInteger changes = new AtomicInteger();
 
   /// The progress text that identifies the scenario's background task.
   private String progressText = "";
@@ -62,7 +78,8 @@ public final class LessonComparison {
   /// Among this page's wrong answers that have a what-if scenario, finds the one chosen most often.
   public Optional<Option> find(View.Playing playing, ClassVote vote) {
     var progress = playing.progress();
-    if (progress.shownPage() == playing.lesson().pages().size()) {
+    if (progress.shownPage() == playing.lesson().pages().size()
+        || progress.shownPage() < earlierPages) {
       return Optional.empty();
     }
     var visit = progress.visits().get(progress.shownPage());
@@ -100,10 +117,10 @@ public final class LessonComparison {
 
   private void show(View.Playing playing, Option option) {
     var page = playing.progress().shownPage();
-    follow(playing.progress());
+    follow(playing.lesson(), playing.progress());
     var visit = playing.progress().visits().get(page);
     var isPast = playing.progress().isPast();
-    var real = isPast ? journals.get(page) : timeline.journal();
+    var real = isPast ? journals.get(page - earlierPages) : timeline.journal();
     var end = Math.max(real.begin(), isPast ? visit.leftAt() : real.end());
     progressText = TEXTS.get("world.making");
     sessions.make(
@@ -121,6 +138,7 @@ public final class LessonComparison {
   }
 
   public void leave() {
+    changes.incrementAndGet();
     if (!progressText.isEmpty() && sessions.progressProperty().get().startsWith(progressText)) {
       sessions.cancel();
     }
@@ -131,12 +149,16 @@ public final class LessonComparison {
   }
 
   /// Shows the live cluster or, for an earlier page, the state at the end of that page.
-  void follow(Progress progress) {
+  void follow(Lesson lesson, Progress progress) {
     leave();
-    var pages = journals(progress, timeline.liveRun().journal());
-    if (progress.isPast()) {
-      showAgain(
-          pages.get(progress.shownPage()), progress.visits().get(progress.shownPage()).leftAt());
+    while (earlierPages + journals.size() < progress.pagesCompleted()) {
+      journals.add(timeline.liveRun().journal());
+    }
+    int page = progress.shownPage();
+    if (progress.isPast() && page < earlierPages) {
+      showModelRun(lesson.with(lesson.setup(), lesson.pages().subList(0, page + 1)));
+    } else if (progress.isPast()) {
+      showAgain(journals.get(page - earlierPages), progress.visits().get(page).leftAt());
     } else if (!timeline.isLive()) {
       timeline.showNow();
     }
@@ -153,20 +175,36 @@ public final class LessonComparison {
     }
   }
 
-  /// Returns the journal of each completed page. `latest` is that of the pages not yet followed.
-  List<Journal> journals(Progress progress, @Nullable Journal latest) {
-    while (latest != null && journals.size() < progress.pagesCompleted()) {
-      journals.add(latest);
+  /// A kept attempt has no journal, so its pages are played again with their model solutions.
+  private void showModelRun(Lesson upToPage) {
+    int wanted = changes.get();
+    modelRuns.add(
+        ATTEMPTS.get("model"),
+        _ -> {
+          var journal = LessonRun.record(upToPage, SEED, _ -> cancelUnless(wanted));
+          return () -> {
+            if (changes.get() == wanted) {
+              sessions.showEnd(() -> ATTEMPTS.get("model"), journal, List.of());
+            }
+          };
+        },
+        failure -> LOG.debug("The model run has ended early: {}", failure.toString()));
+  }
+
+  private void cancelUnless(int wanted) {
+    if (changes.get() != wanted) {
+      throw new CancellationException("another page is shown");
     }
-    return List.copyOf(journals);
   }
 
-  void restore(List<Journal> earlier) {
-    journals.addAll(earlier);
-  }
-
-  void reset() {
+  /// Forgets the journals. The next lesson is opened with `pagesCompleted` pages behind it.
+  void reset(int pagesCompleted) {
     leave();
     journals.clear();
+    earlierPages = pagesCompleted;
+  }
+
+  void onFrame() {
+    modelRuns.onFrame();
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
@@ -7,68 +8,102 @@ import hearsay.story.FileKind;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.settings.SavedAttempt.Seed;
 import hearsay.ui.model.task.BackgroundWork;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/// A background loader for built-in lessons and lesson files. Each load picks a random variant of
-/// the lesson unless a seed is set. Application thread only.
+/// A background loader for built-in lessons and lesson files. Application thread only.
 final class LessonLoader {
   private static final Texts TEXTS = Texts.of(LessonLoader.class);
+  private static final Texts ATTEMPTS = Texts.of(LessonLoader.class, "attempts");
+
+  /// One variant of the lesson with a key.
+  ///
+  /// @param watch the poller of a lesson file; null for a bundled lesson
+  record Loaded(String key, Seed seed, Lesson lesson, @Nullable LessonWatch watch) {
+    Loaded with(Lesson revised) {
+      return new Loaded(key, seed, revised, watch);
+    }
+  }
+
+  private record Read(LessonFile.Result result, @Nullable LessonWatch watch) {}
 
   private final BackgroundWork reading = new BackgroundWork();
   private final RunController run;
   private final Consumer<Notice> onError;
-  private volatile LongSupplier seeds = System::nanoTime;
-
-  /// The seed with which each lesson was last loaded, by lesson ID.
-  private final Map<String, Long> usedSeeds = new HashMap<>();
 
   LessonLoader(RunController run, Consumer<Notice> onError) {
     this.run = run;
     this.onError = onError;
   }
 
-  void useSeed(long seed) {
-    seeds = () -> seed;
-  }
-
-  /// Returns the seed that selected this variant. A lesson that was loaded elsewhere must have been
-  /// loaded with the seed given to [#useSeed].
-  long seedOf(Lesson lesson) {
-    return usedSeeds.getOrDefault(lesson.id(), seeds.getAsLong());
-  }
-
-  private void remember(Lesson lesson, long seed) {
-    usedSeeds.put(lesson.id(), seed);
-  }
-
-  /// Loads a built-in lesson as a press, so that later presses see what `found` has done.
-  void loadBuiltIn(String id, Consumer<Lesson> found) {
-    loadBuiltIn(List.of(id), lessons -> lessons.forEach(found));
+  /// Loads the lesson with a key as a press, so that later presses see what `found` has done. If
+  /// there is no such valid lesson, this is reported and `otherwise` runs.
+  void load(String key, Attempts.Variant variant, Consumer<Loaded> found, Runnable otherwise) {
+    reading.add(
+        TEXTS.get("lessons.reading"),
+        _ -> {
+          var first = read(key, variant.seed().value());
+          var seed = variant.movesOn() ? Seed.of(first.result.nextSeed()) : variant.seed();
+          var read = variant.movesOn() ? read(key, seed.value()) : first;
+          var lesson = read.result.lesson();
+          if (lesson.isPresent()) {
+            return () -> found.accept(new Loaded(key, seed, lesson.get(), read.watch));
+          }
+          var notice = refusal(key, read.result.problems());
+          return () -> {
+            notice.ifPresent(onError);
+            otherwise.run();
+          };
+        },
+        failure -> {
+          failed(failure);
+          otherwise.run();
+        });
     reading.keepOrder(run);
   }
 
+  private static Read read(String key, long seed) {
+    if (Attempts.isFile(key)) {
+      var watch = new LessonWatch(Path.of(key), seed);
+      return new Read(watch.read(), watch);
+    }
+    var none = new LessonFile.Result(Optional.empty(), List.of(), seed);
+    return new Read(LessonLibrary.open().find(key, seed).orElse(none), null);
+  }
+
+  private static Optional<Notice> refusal(String key, List<Problem> problems) {
+    if (Attempts.isFile(key) && Files.notExists(Path.of(key))) {
+      return Optional.of(
+          Notice.warning(
+              ATTEMPTS.phrase("gone", new ProcessNames.Verbatim(key)),
+              ATTEMPTS.phrase("gone.remedy")));
+    }
+    var more = problems.size() == 1 ? "" : TEXTS.get("lessons.problems", problems.size());
+    return problems.stream()
+        .findFirst()
+        .map(first -> Notice.warning(TEXTS.phrase("lessons.problem", first), more));
+  }
+
   /// Loads the built-in lessons with the given IDs, and passes them to `found` on a later frame.
-  void loadBuiltIn(List<String> ids, Consumer<List<Lesson>> found) {
-    long seed = seeds.getAsLong();
+  void loadBuiltIn(List<String> ids, long seed, Consumer<List<Lesson>> found) {
     reading.add(
         TEXTS.get("lessons.reading"),
-        progress -> {
+        _ -> {
           var lessons = read(ids, seed);
-          return () -> {
-            lessons.forEach(lesson -> remember(lesson, seed));
-            found.accept(lessons);
-          };
+          return () -> found.accept(lessons);
         },
         this::failed);
   }
@@ -115,34 +150,6 @@ final class LessonLoader {
           return () -> found.accept(Map.copyOf(titles));
         },
         this::failed);
-  }
-
-  /// Loads a lesson file and, if it is valid, passes it to `found` on a later frame.
-  void load(Path file, BiConsumer<Lesson, LessonWatch> found) {
-    long seed = seeds.getAsLong();
-    var watch = new LessonWatch(file, seed);
-    reading.add(
-        TEXTS.get("lessons.reading.file", file.getFileName()),
-        progress -> {
-          var read = watch.read();
-          return () ->
-              read.lesson()
-                  .ifPresentOrElse(
-                      lesson -> {
-                        remember(lesson, seed);
-                        found.accept(lesson, watch);
-                      },
-                      () -> refuse(read.problems()));
-        },
-        this::failed);
-    reading.keepOrder(run);
-  }
-
-  private void refuse(List<Problem> problems) {
-    onError.accept(
-        Notice.warning(
-            TEXTS.phrase("lessons.problem", problems.getFirst()),
-            problems.size() == 1 ? "" : TEXTS.get("lessons.problems", problems.size())));
   }
 
   private void failed(Throwable failure) {

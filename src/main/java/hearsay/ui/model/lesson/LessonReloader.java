@@ -4,7 +4,6 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile.Result;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.model.lesson.Lessons.View;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -27,11 +26,7 @@ public final class LessonReloader {
     return problems.getReadOnlyProperty();
   }
 
-  /// Starts watching a lesson file. `read` is the lesson that was loaded from `file` with `seed`.
-  public void follow(Path file, long seed, Lesson read) {
-    follow(new LessonWatch(file, seed), read);
-  }
-
+  /// Starts watching the file from which `read` was loaded.
   void follow(LessonWatch file, Lesson read) {
     stopWatching();
     watch = file;

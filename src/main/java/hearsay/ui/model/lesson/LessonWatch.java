@@ -32,6 +32,13 @@ final class LessonWatch implements AutoCloseable {
     this.seed = seed;
   }
 
+  /// Returns a poller that goes on from what this one has seen, even if this one is closed.
+  LessonWatch reopened() {
+    var next = new LessonWatch(file, seed);
+    next.stamp = stamp;
+    return next;
+  }
+
   /// Reads the lesson file even if it is unchanged. Must not run on the application thread.
   LessonFile.Result read() {
     stamp = readStamp();

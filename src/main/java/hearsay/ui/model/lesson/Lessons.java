@@ -12,32 +12,35 @@ import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
-import hearsay.teach.lesson.grade.LessonHash;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.LessonPlayer;
 import hearsay.teach.lesson.play.LessonStage;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.vote.VoteOptions;
+import hearsay.ui.model.lesson.Attempts.Variant;
+import hearsay.ui.model.lesson.Attempts.Way;
+import hearsay.ui.model.lesson.LessonLoader.Loaded;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.ModeSwitch;
-import hearsay.ui.model.mode.UnsavedWork;
 import hearsay.ui.model.mode.WindowMode;
-import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.LabSettings.LessonScore;
+import hearsay.ui.model.settings.SavedAttempt;
+import hearsay.ui.model.settings.SavedAttempt.Seed;
+import hearsay.ui.model.settings.SavedStudy.Place;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -50,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 /// Application thread only.
 public final class Lessons {
   private static final Texts TEXTS = Texts.of(Lessons.class);
+  private static final Texts ATTEMPTS = Texts.of(Lessons.class, "attempts");
 
   /// The state of the lesson pane.
   public sealed interface View {
@@ -80,6 +84,7 @@ public final class Lessons {
   private final StepCaption stepCaption;
   private final UserActivity activity;
   private final LessonLoader loader;
+  private final Attempts attempts;
   private final Confirmation confirmation;
   private final HandIn handIn = new HandIn();
   private final LessonStage stage;
@@ -110,7 +115,13 @@ public final class Lessons {
   private long unheldNanos;
 
   /// The lesson that is starting or being played, which is null once it has been left.
-  private @Nullable Lesson lesson;
+  private @Nullable Loaded open;
+
+  /// Whether the open lesson was passed in, so that it has no other variants to load.
+  private boolean isGiven;
+
+  /// The progress of the open lesson when it was last kept.
+  private @Nullable Progress kept;
 
   public Lessons(
       RunController run,
@@ -128,6 +139,7 @@ public final class Lessons {
     this.captions = captions;
     stepCaption = new StepCaption(captions);
     loader = new LessonLoader(run, notices::add);
+    attempts = new Attempts(activity);
     confirmation = choice.confirmation();
     stage = new LessonStage(run, this::onReset);
     this.choice = choice;
@@ -142,7 +154,7 @@ public final class Lessons {
   /// A lesson ends when the mode no longer includes it, and waits while it is covered.
   private void follow(WindowMode before, WindowMode now) {
     if (now.lesson().isEmpty()) {
-      if (lesson != null) {
+      if (open != null) {
         leave();
       }
     } else if (isCovered() && !now.isSolving()) {
@@ -151,7 +163,7 @@ public final class Lessons {
     } else if (before instanceof WindowMode.Viewing
         && player != null
         && player.progress().isPast()) {
-      comparison.follow(player.progress());
+      comparison.follow(lesson(), player.progress());
     }
     show();
   }
@@ -203,35 +215,45 @@ public final class Lessons {
 
   /// Names the open lesson: the ID of a bundled lesson, or the path of a teacher's file.
   public Optional<String> key() {
-    return Optional.ofNullable(lesson).map(Lesson::id);
+    return Optional.ofNullable(open).map(Loaded::key);
   }
 
-  /// Returns the title of the lesson with a [#key], if it has been begun but not finished.
+  /// Returns the title of the lesson with a [#key], if it has been begun but not finished. It reads
+  /// no file.
   public Optional<String> unfinishedTitle(String key) {
-    return unsavedAttempts().stream()
-        .filter(it -> it.lesson().id().equals(key) && !it.progress().isComplete(it.lesson()))
-        .findFirst()
-        .map(it -> text(it.lesson().title()));
+    return attempts.unfinishedTitle(key);
   }
 
-  /// Opens the lesson with a [#key] where it was left.
+  /// Opens the lesson with a [#key] where it was left, which may be its summary.
   public void resume(String key) {
-    unsaved(key).ifPresentOrElse(this::start, () -> startBuiltIn(key));
+    load(key, Way.RESUME, () -> {});
   }
 
-  /// Starts a bundled lesson on its first page.
-  public void retake(String id) {
-    loader.loadBuiltIn(
-        id,
-        found ->
-            request(
-                found,
-                /* isAfresh= */ false,
+  /// Starts a new attempt at the lesson with a [#key], in its next variant. A retake that was left
+  /// before its first answer is continued.
+  public void retake(String key) {
+    load(key, Way.RETAKE, () -> {});
+  }
+
+  private void load(String key, Way way, Runnable otherwise) {
+    run.submit(
+        () ->
+            loader.load(
+                key,
+                attempts.variant(key, way),
+                found -> request(() -> begin(found, false, () -> attempts.toContinue(key, way))),
                 () -> {
-                  begin(found);
-                  handIn.forget(id);
-                  handIn.setSeed(loader.seedOf(found));
+                  leadPast(key);
+                  otherwise.run();
                 }));
+  }
+
+  /// *Continue* must not return to a lesson that cannot be opened. Its answers stay.
+  private void leadPast(String key) {
+    var place = activity.study().place();
+    if (place.otherLesson().equals(key)) {
+      activity.changeStudy(it -> it.at(new Place(place.topic(), place.part(), "")));
+    }
   }
 
   /// Ends any lesson, forgets all answers and the student's name, and then runs `then`.
@@ -239,15 +261,16 @@ public final class Lessons {
     close();
     run.submit(
         () -> {
-          handIn.keptAttempts().forEach(it -> handIn.forget(it.lesson().id()));
-          handIn.studentProperty().set("");
+          attempts.forget();
+          handIn.forget();
+          answer.clear();
           then.run();
         });
   }
 
-  /// Loads and starts a lesson of the [Course].
+  /// Opens a lesson of the [Course] where it was left.
   public void startBuiltIn(String id) {
-    loader.loadBuiltIn(id, this::start);
+    resume(id);
   }
 
   /// Whether the engine supports lessons. Lessons require an adjustable message delay.
@@ -287,6 +310,10 @@ public final class Lessons {
     return boxes;
   }
 
+  public Attempts attempts() {
+    return attempts;
+  }
+
   public HandIn handIn() {
     return handIn;
   }
@@ -312,68 +339,41 @@ public final class Lessons {
 
   /// Returns the page of the open lesson, even if its pane is not shown.
   public View openView() {
-    if (lesson == null) {
+    if (open == null) {
       return new View.Closed();
     }
-    return player == null ? new View.Starting(lesson) : new View.Playing(lesson, player.progress());
+    return player == null
+        ? new View.Starting(lesson())
+        : new View.Playing(lesson(), player.progress());
   }
 
-  /// Returns the lessons with answers that are not saved, the current one first.
-  public List<Lesson> unsaved() {
-    return unsavedAttempts().stream().map(HandIn.Kept::lesson).toList();
+  private Lesson lesson() {
+    return requireNonNull(open).lesson();
   }
 
-  public List<UnsavedWork> unsavedAnswers(Sessions sessions) {
-    return unsavedAttempts().stream().map(it -> handIn.work(it, sessions)).toList();
-  }
-
-  private List<HandIn.Kept> unsavedAttempts() {
-    var all = new ArrayList<>(handIn.keptAttempts());
-    if (openView() instanceof View.Playing(var open, var progress)
-        && handIn.isUnsaved(open, handIn.seed(), progress)) {
-      all.addFirst(new HandIn.Kept(open, handIn.seed(), progress, List.of()));
-    }
-    return all;
-  }
-
-  private Optional<Lesson> unsaved(String id) {
-    return unsaved().stream().filter(it -> it.id().equals(id)).findFirst();
-  }
-
-  /// Restarts the lesson on a fresh cluster. Asks first if that discards answers.
+  /// Starts a new attempt at the open lesson. It has the next variant, unless that was assigned.
   public void restart() {
-    if (lesson != null) {
-      startAfresh(lesson, handIn.seed(), () -> {});
+    var current = open;
+    if (current == null) {
+      return;
     }
-  }
-
-  /// Like [#restart], but always asks.
-  public void askToRestart() {
-    if (lesson != null && unsaved(lesson.id()).isPresent()) {
-      restart();
+    Consumer<Loaded> start = found -> request(() -> begin(found, isGiven, Optional::empty));
+    if (isGiven) {
+      start.accept(current);
     } else {
-      confirmation.ask(
-          TEXTS.phrase("lesson.again"), TEXTS.phrase("lesson.again.yes"), this::restart);
+      loader.load(current.key(), Variant.after(current.seed()), start, () -> start.accept(current));
     }
   }
 
-  /// Starts a lesson on its first page. Nothing else discards answers while the window is open.
-  private void startAfresh(Lesson wanted, long seed, Runnable then) {
-    request(
-        wanted,
-        /* isAfresh= */ true,
-        () -> {
-          begin(wanted);
-          handIn.forget(wanted.id());
-          handIn.setSeed(seed);
-          then.run();
-        });
+  /// Like [#restart], but asks first.
+  public void askToRestart() {
+    confirmation.ask(TEXTS.phrase("lesson.again"), TEXTS.phrase("lesson.again.yes"), this::restart);
   }
 
   /// A lesson ends the runner of a custom rule, and only the user may start one. So a built-in rule
   /// takes its place in the setup to return to.
-  private void request(Lesson wanted, boolean isAfresh, Runnable start) {
-    modes.startLesson(wanted.id(), () -> choice.builtIn().withManual(false), isAfresh, start);
+  private void request(Runnable start) {
+    modes.startLesson(() -> choice.builtIn().withManual(false), start);
   }
 
   /// Shows or hides the lesson pane. Hiding the pane ends a lesson only if no tasks remain.
@@ -408,14 +408,15 @@ public final class Lessons {
   }
 
   private void toggleLesson(boolean isHidden) {
-    if (!(openView() instanceof View.Playing(var open, var progress))) {
+    if (!(openView() instanceof View.Playing(var lesson, var progress))) {
       close();
-    } else if (isHidden && stage.isInvalidatedFor(open, progress)) {
-      start(open, handIn.seed());
+    } else if (isHidden && stage.isInvalidatedFor(lesson, progress)) {
+      var same = requireNonNull(open);
+      request(() -> begin(same, isGiven, attempts::open));
       run.submit(() -> captions.showText(TEXTS.phrase("lesson.meddled")));
     } else if (isHidden) {
       modes.setLessonHidden(false);
-    } else if (progress.hasTaskLeft(open)) {
+    } else if (progress.hasTaskLeft(lesson)) {
       stage.markUnwatched();
       modes.setLessonHidden(true);
       captions.showText(TEXTS.phrase("lesson.hidden"));
@@ -439,6 +440,7 @@ public final class Lessons {
     contents.load();
     loader.loadBuiltIn(
         Course.LESSONS,
+        attempts.firstSeed().value(),
         lessons ->
             run.submitStep(
                 () -> {
@@ -476,76 +478,62 @@ public final class Lessons {
     return player == null ? OptionalLong.empty() : player.takeBackFrom();
   }
 
-  /// Every way out of a lesson ends here, and keeps its unsaved answers for [#start].
+  /// Every way out of a lesson ends here.
   private void leave() {
-    if (player != null) {
-      var progress = player.checkpoint();
-      var journals = comparison.journals(progress, player.snapshots().journal());
-      handIn.keep(requireNonNull(lesson), progress, journals);
-    }
+    keep();
+    kept = null;
     stage.releaseTime();
     stepCaption.show(Optional.empty());
     draftPage = -1;
     player = null;
-    lesson = null;
-    comparison.reset();
+    open = null;
+    comparison.reset(0);
     missing.set("");
     votes.reset();
     boxes.reset();
   }
 
-  /// Sets the random seed that selects the variant of every lesson opened from now on.
+  /// Gives every lesson that is opened from now on the variant of this seed.
   public void useSeed(long seed) {
-    loader.useSeed(seed);
+    assign(seed, "");
   }
 
-  /// Starts the lesson in a file, or reports its errors.
+  /// Like [#useSeed], for a seed that was derived from `typed`, such as a student's name.
+  public void assign(long seed, String typed) {
+    attempts.assign(new Seed(seed, true, typed));
+  }
+
+  /// Opens the lesson in a file where it was left, or reports its errors.
   public void open(Path path) {
-    loader.load(
-        path,
-        (found, watch) -> {
-          var same =
-              unsaved(found.id()).filter(it -> LessonHash.of(it).equals(LessonHash.of(found)));
-          if (same.isPresent()) {
-            request(
-                found,
-                /* isAfresh= */ false,
-                () -> {
-                  begin(found);
-                  reloader.follow(watch, found);
-                });
-          } else {
-            startAfresh(found, loader.seedOf(found), () -> reloader.follow(watch, found));
-          }
-        });
+    resume(Attempts.key(path));
   }
 
-  /// Starts the cluster that the lesson needs, and then starts the lesson. If it has unsaved
-  /// answers, it continues after them, in the variant to which they belong.
+  /// Starts the cluster that a lesson needs, and then starts that lesson on its first page.
   public void start(Lesson wanted) {
-    start(wanted, loader.seedOf(wanted));
+    var given = new Loaded(wanted.id(), attempts.firstSeed(), wanted, null);
+    request(() -> begin(given, true, Optional::empty));
   }
 
-  /// Like [#start(Lesson)], for a variant that the caller has loaded with `seed`.
-  public void start(Lesson wanted, long seed) {
-    request(
-        wanted,
-        /* isAfresh= */ false,
-        () -> {
-          begin(unsaved(wanted.id()).orElse(wanted));
-          handIn.setSeed(seed);
-        });
-  }
-
-  private void begin(Lesson wanted) {
-    leave();
-    lesson = wanted;
-    show();
+  /// Starts a lesson's cluster. `continued` is asked once the open attempt has been kept.
+  private void begin(Loaded wanted, boolean given, Supplier<Optional<SavedAttempt>> continued) {
+    enter(wanted, given);
+    var lesson = wanted.lesson();
     long seed = modes.get().lesson().orElseThrow().previous().seed();
     choice.start(
         Scene.Kind.LESSON,
-        wanted.setup().withSeed(wanted.clusterSeed(seed)).withManual(wanted.startsManual()),
-        () -> playNow(wanted));
+        lesson.setup().withSeed(lesson.clusterSeed(seed)).withManual(lesson.startsManual()),
+        () -> playNow(wanted, continued.get()));
+  }
+
+  private void enter(Loaded wanted, boolean given) {
+    leave();
+    open = wanted;
+    isGiven = given;
+    handIn.setSeed(wanted.seed());
+    show();
+    if (wanted.watch() != null) {
+      reloader.follow(wanted.watch().reopened(), wanted.lesson());
+    }
   }
 
   private void onReset() {
@@ -553,31 +541,52 @@ public final class Lessons {
     captions.showText(TEXTS.phrase("lesson.replaying"));
   }
 
-  /// Starts a lesson on the running cluster, which must already have the lesson's setup.
-  public void play(Lesson wanted) {
+  /// Opens the variant of a lesson that `seed` selected, on the running cluster, which must already
+  /// have its setup. If a kept attempt has another variant, that is opened instead.
+  ///
+  /// @param file null for a bundled lesson
+  public void play(Lesson wanted, @Nullable Path file, long seed) {
+    var key = file == null ? wanted.id() : Attempts.key(file);
+    var watch = file == null ? null : new LessonWatch(file, seed);
+    var first = new Loaded(key, attempts.seed(seed), wanted, watch);
     modes.startLesson(
-        wanted.id(),
         () -> LabSettings.DEFAULT.start().cluster().withSeed(run.settings().seed()),
-        /* isAfresh= */ false,
-        () -> playNow(wanted));
+        () -> {
+          enter(first, false);
+          if (attempts.lastSeed(key).filter(last -> last.value() != seed).isPresent()) {
+            load(key, Way.RESUME, this::close);
+          } else {
+            playNow(first, attempts.toContinue(key, Way.RESUME));
+          }
+        });
   }
 
-  private void playNow(Lesson wanted) {
-    lesson = wanted;
-    stage.markUnwatched();
-    var kept = handIn.find(wanted.id()).orElse(null);
-    if (kept != null) {
-      handIn.forget(wanted.id());
-      handIn.setSeed(kept.seed());
-      comparison.restore(kept.journals());
+  private void playNow(Loaded wanted, Optional<SavedAttempt> saved) {
+    var lesson = wanted.lesson();
+    // Another variant may have been begun while this one was loading, and must not be dropped.
+    var continued =
+        saved.filter(it -> it.isDamaged() || it.seed().value() == wanted.seed().value());
+    var checkpoint = continued.flatMap(it -> attempts.restore(it, lesson)).orElse(null);
+    boolean hasAnswers =
+        attempts.begin(
+            wanted.key(), wanted.seed(), checkpoint == null ? null : continued.orElseThrow());
+    if (checkpoint == null && continued.isPresent()) {
+      captions.showText(ATTEMPTS.phrase("dropped"));
+    } else if (checkpoint != null && checkpoint.hasOwnWork(lesson)) {
       captions.showText(TEXTS.phrase("lesson.continued"));
+    } else if (hasAnswers) {
+      captions.showText(ATTEMPTS.phrase("earlier"));
     }
-    player = new LessonPlayer(wanted, stage, pulseNanos, kept == null ? null : kept.progress());
+    open = wanted;
+    stage.markUnwatched();
+    comparison.reset(checkpoint == null ? 0 : checkpoint.pagesCompleted());
+    player = new LessonPlayer(lesson, stage, pulseNanos, checkpoint);
     show();
   }
 
   public void onFrame(long realNanos) {
     loader.onFrame();
+    comparison.onFrame();
     votes.onFrame();
     practice.onFrame();
     study.scenes().onFrame();
@@ -595,7 +604,7 @@ public final class Lessons {
       present.pulse(realNanos);
       if (present.progress().pagesCompleted() != pagesLeft) {
         captions.withdraw(TEXTS.get("lesson.skipping"));
-        comparison.follow(present.progress());
+        comparison.follow(lesson(), present.progress());
       }
       show();
     }
@@ -604,15 +613,31 @@ public final class Lessons {
 
   /// Switches to a reloaded version of the lesson and continues from the displayed page.
   private void revise(Lesson next) {
-    lesson = next;
+    open = requireNonNull(open).with(next);
+    kept = null;
     answer.clear();
     votes.reset();
     boxes.reset();
     withPlayer(present -> present.revise(next));
   }
 
-  /// Updates the pane.
+  /// Keeps the attempt. The votes of a class are nobody's answers.
+  private void keep() {
+    if (open == null || player == null) {
+      return;
+    }
+    if (votes.isInUse()) {
+      kept = null;
+      attempts.withdraw();
+    } else if (!player.progress().equals(kept)) {
+      kept = player.progress();
+      attempts.keep(open.key(), open.seed(), open.lesson(), player.checkpoint());
+    }
+  }
+
+  /// Keeps the attempt, and updates the pane.
   private void show() {
+    keep();
     var mode = modes.get();
     if (player != null && mode.showsLesson()) {
       showPage(player);
@@ -634,7 +659,7 @@ public final class Lessons {
     missing.set(present.explainUnmet(language()));
     offersRound.set(present.offersRound());
     mistake.set(present.mistake().map(this::text).orElse(""));
-    var next = new View.Playing(requireNonNull(lesson), present.progress());
+    var next = new View.Playing(lesson(), present.progress());
     if (!next.equals(view.get())) {
       if (draftPage != next.progress().shownPage()) {
         draftPage = next.progress().shownPage();
@@ -644,7 +669,8 @@ public final class Lessons {
       boxes.follow(next);
       view.set(next);
       if (next.progress().isComplete(next.lesson())
-          && Course.LESSONS.contains(next.lesson().id())) {
+          && !votes.isInUse()
+          && key().filter(Course.LESSONS::contains).isPresent()) {
         var score = Score.of(next.lesson(), next.progress().visits());
         activity.addScore(new LessonScore(next.lesson().id(), score.points(), score.total()));
       }
@@ -772,7 +798,7 @@ public final class Lessons {
       return;
     }
     action.accept(present);
-    comparison.follow(present.progress());
+    comparison.follow(lesson(), present.progress());
     show();
   }
 

@@ -81,24 +81,21 @@ public final class ModeSwitch {
   /// Ends any lesson and Practice, and leaves the story. `start` then begins the next run, such as
   /// another story or the first screen, and the mode follows that run.
   public void startNew(Runnable start) {
-    leaveStory(_ -> false, this::leaveLesson, start);
+    leaveStory(this::leaveLesson, start);
   }
 
   /// Ends Practice and leaves the story. `start` then begins the lesson.
   ///
   /// @param current the setup to return to, unless an earlier lesson has one
-  /// @param isAfresh whether the lesson's unsaved answers are lost, and not continued
-  public void startLesson(
-      String id, Supplier<ClusterSettings> current, boolean isAfresh, Runnable start) {
+  public void startLesson(Supplier<ClusterSettings> current, Runnable start) {
     leaveStory(
-        it -> isAfresh && it.equals(new UnsavedWork.Answers(id)),
         () -> set(new InLesson(false, get().lesson().map(InLesson::previous).orElseGet(current))),
         start);
   }
 
-  private void leaveStory(Predicate<Subject> alsoLost, Runnable change, Runnable enter) {
+  private void leaveStory(Runnable change, Runnable enter) {
     protect(
-        alsoLost.or(UnsavedWork.StoryText.class::isInstance),
+        UnsavedWork.StoryText.class::isInstance,
         () -> {
           features.forgetStoryEdits();
           features.closeLessonList();
@@ -118,7 +115,7 @@ public final class ModeSwitch {
         });
   }
 
-  /// Ends any lesson and Practice, and returns to the setup before the lesson. Unsaved answers are
+  /// Ends any lesson and Practice, and returns to the setup before the lesson. Its answers are
   /// kept, so there is nothing to ask.
   public void leaveLesson() {
     run.submitStep(

@@ -8,7 +8,4 @@ import java.util.function.Consumer;
 public interface SaveDialogs {
   /// Asks for a file that may be written. The suggested name determines its type.
   void chooseFile(String suggestedName, Consumer<Path> then);
-
-  /// Asks for the name under which answers are saved.
-  void askStudentName(Consumer<String> then);
 }

@@ -18,7 +18,5 @@ public record UnsavedWork(Subject subject, Phrase name, BiConsumer<SaveDialogs, 
   /// @param isTyped whether some of it exists only in the editor
   public record StoryText(boolean isTyped) implements Subject {}
 
-  public record Answers(String lessonId) implements Subject {}
-
   public record Bookmarks(Run run) implements Subject {}
 }

@@ -174,6 +174,7 @@ public record LabSettings(
   /// @param solvedProblems the IDs of the practice problems that were solved without help
   /// @param followedHints the IDs of the hints for new users that have ended
   /// @param recentProblems most recent first
+  /// @param attempts most recent first; reduced to those that are kept
   public record Activity(
       List<String> recentFiles,
       List<String> completedLessons,
@@ -181,10 +182,18 @@ public record LabSettings(
       List<String> solvedProblems,
       List<String> followedHints,
       List<SavedProblem> recentProblems,
+      List<SavedAttempt> attempts,
       SavedStudy study) {
     public static final Activity NONE =
         new Activity(
-            List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), SavedStudy.NONE);
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            SavedStudy.NONE);
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
@@ -193,6 +202,7 @@ public record LabSettings(
       solvedProblems = solvedProblems.stream().filter(Objects::nonNull).toList();
       recentProblems = recentProblems.stream().filter(Objects::nonNull).toList();
       followedHints = followedHints.stream().filter(Objects::nonNull).toList();
+      attempts = SavedAttempt.kept(attempts.stream().filter(Objects::nonNull).toList());
     }
   }
 

@@ -5,6 +5,8 @@ import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -111,6 +113,9 @@ final class SettingsJson {
   /// Parses the settings, or throws [IllegalArgumentException] with a user-facing message.
   static LabSettings read(String text) {
     var file = parse(text);
+    if (file.path("activity") instanceof ObjectNode activity) {
+      activity.set("attempts", MAPPER.valueToTree(attempts(activity.path("attempts"))));
+    }
     ObjectNode tree = MAPPER.valueToTree(LabSettings.DEFAULT);
     overlay(tree.withObject("/looks"), file.deepCopy()); // older files have these at the top level
     overlay(tree, file);
@@ -146,6 +151,25 @@ final class SettingsJson {
       }
       throw invalid(name, value);
     }
+  }
+
+  /// A damaged attempt must not cost the other settings, and a missing field is never guessed.
+  private static List<SavedAttempt> attempts(JsonNode stored) {
+    var attempts = new ArrayList<SavedAttempt>();
+    for (var attempt : stored) {
+      if (attempt.path("key").isString()) {
+        try {
+          attempts.add(
+              MAPPER
+                  .readerFor(SavedAttempt.class)
+                  .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                  .readValue(attempt));
+        } catch (JacksonException e) {
+          attempts.add(SavedAttempt.damaged(attempt.path("key").asString()));
+        }
+      }
+    }
+    return attempts;
   }
 
   /// Earlier releases did not record hints, so their full scores count as passed.

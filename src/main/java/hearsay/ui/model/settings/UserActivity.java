@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// between launches. Application thread only.
 public final class UserActivity {
   static final int MAX_RECENT_FILES = 8;
-  private static final int MAX_RECENT_PROBLEMS = 50;
 
   private final ObservableList<Path> recentFiles = FXCollections.observableArrayList();
   private final ObservableSet<String> completedLessons =
@@ -36,6 +35,7 @@ public final class UserActivity {
       FXCollections.observableSet(new TreeSet<String>());
   private final ObservableList<SavedProblem> recentProblems = FXCollections.observableArrayList();
 
+  private final ObservableList<SavedAttempt> attempts = FXCollections.observableArrayList();
   private final ObjectProperty<SavedStudy> study;
 
   private @Nullable Path directory;
@@ -49,6 +49,7 @@ public final class UserActivity {
     solvedProblems.addAll(saved.solvedProblems());
     followedHints.addAll(saved.followedHints());
     recentProblems.addAll(saved.recentProblems());
+    attempts.addAll(saved.attempts());
     study = new SimpleObjectProperty<>(saved.study());
   }
 
@@ -116,7 +117,27 @@ public final class UserActivity {
   public void addRecentProblem(SavedProblem problem) {
     var others = recentProblems().filter(it -> !it.isSameProblem(problem));
     recentProblems.setAll(
-        Stream.concat(Stream.of(problem), others).limit(MAX_RECENT_PROBLEMS).toList());
+        Stream.concat(Stream.of(problem), others).limit(SavedProblem.MAX_KEPT).toList());
+  }
+
+  /// The kept attempts at lessons, most recent first.
+  public List<SavedAttempt> attempts() {
+    return List.copyOf(attempts);
+  }
+
+  /// Runs `changed` after each change of the [#attempts].
+  public void onAttemptsChanged(Runnable changed) {
+    attempts.subscribe(changed);
+  }
+
+  /// Stores the newest attempt, and drops those that it replaces or that no longer have room.
+  public void addAttempt(SavedAttempt attempt) {
+    attempts.setAll(
+        SavedAttempt.kept(Stream.concat(Stream.of(attempt), attempts.stream()).toList()));
+  }
+
+  public void removeAttempt(SavedAttempt attempt) {
+    attempts.remove(attempt);
   }
 
   /// The modifiable set of the IDs of the hints for new users that have ended.
@@ -137,6 +158,7 @@ public final class UserActivity {
 
   /// Forgets all results and answers. The recent files and the hints stay.
   public void forgetProgress() {
+    attempts.clear();
     recentProblems.clear();
     solvedProblems.clear();
     completedLessons.clear();
@@ -152,6 +174,7 @@ public final class UserActivity {
         solvedProblems,
         followedHints,
         recentProblems,
+        attempts,
         study);
   }
 
@@ -163,6 +186,7 @@ public final class UserActivity {
         solvedProblems.stream().toList(),
         followedHints.stream().toList(),
         List.copyOf(recentProblems),
+        attempts(),
         study.get());
   }
 }

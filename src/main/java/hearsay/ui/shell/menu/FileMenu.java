@@ -23,7 +23,6 @@ import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.action.Shortcut;
-import hearsay.ui.shell.help.CommandPalette;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -212,35 +211,14 @@ public final class FileMenu {
   }
 
   public SaveDialogs saveDialogs(Window owner) {
-    return new SaveDialogs() {
-      @Override
-      public void chooseFile(String suggestedName, Consumer<Path> then) {
-        Platform.runLater(
-            () -> chooseSaveFile(dialogFor(suggestedName), suggestedName, owner).ifPresent(then));
-      }
-
-      @Override
-      public void askStudentName(Consumer<String> then) {
-        CommandPalette.ask(
-            owner.getScene(),
-            TEXTS.get("save_answers.name"),
-            name -> {
-              if (!name.isBlank()) {
-                then.accept(name);
-              }
-              return !name.isBlank();
-            });
-      }
-    };
+    return (name, then) ->
+        Platform.runLater(() -> chooseSaveFile(dialogFor(name), name, owner).ifPresent(then));
   }
 
   private FileChooser dialogFor(String name) {
-    if (name.endsWith(StoryFile.EXTENSION)) {
-      return dialog(TEXTS.get("save_story.title"), storyFiles());
-    }
-    return name.endsWith(SessionFile.EXTENSION)
-        ? dialog(TEXTS.get("save.title"), sessionFiles())
-        : dialog(TEXTS.get("export"));
+    return name.endsWith(StoryFile.EXTENSION)
+        ? dialog(TEXTS.get("save_story.title"), storyFiles())
+        : dialog(TEXTS.get("save.title"), sessionFiles());
   }
 
   private void saveAsLesson(@Nullable Window owner) {

@@ -44,11 +44,6 @@ class UnsavedWorkTest implements SaveDialogs {
     }
   }
 
-  @Override
-  public void askStudentName(Consumer<String> then) {
-    then.accept("Ada");
-  }
-
   @BeforeEach
   void openStory() throws IOException {
     user = new Author();
@@ -129,7 +124,7 @@ class UnsavedWorkTest implements SaveDialogs {
   }
 
   @Test
-  void oneQuestionSavesAnswersBookmarksAndAStoryBehindPractice() throws Exception {
+  void oneQuestionSavesBookmarksAndAStoryButLeavesOutAnswers() throws Exception {
     var lessons = user.model.lessons();
     user.act(() -> lessons.startBuiltIn("one-click"));
     user.lab.until(
@@ -146,13 +141,13 @@ class UnsavedWorkTest implements SaveDialogs {
     user.act(lessons.practice()::open);
 
     quit();
-    assertThat(user.question().lines()).hasSize(4);
+    assertThat(user.question().lines()).hasSize(3);
     assertThat(user.model.modes().get().isSolving()).isTrue();
     user.confirm();
     user.lab.until(() -> hasQuit);
 
     assertThat(file).content().contains("scene: First");
-    assertThat(directory.resolve("one-click-answers.txt")).content().contains("Ada");
+    assertThat(directory.resolve("one-click-answers.txt")).doesNotExist();
     assertThat(SessionLoader.read(directory.resolve("session.hearsay"), _ -> {}).bookmarks())
         .hasSize(1);
   }

@@ -16,7 +16,6 @@ class HandInTest {
   void answersHoldWhatTheStudentDidAndSaw() throws IOException {
     try (var driver = new LessonDriver("late-joiner")) {
       var lessons = driver.lessons;
-      lessons.handIn().assign(1, "1");
       lessons.handIn().studentProperty().set(" Anna Lee ");
       driver.until(
           () -> {
@@ -38,7 +37,6 @@ class HandInTest {
       var saved = lessons.handIn().answers(driver.view());
 
       assertThat(saved.student()).isEqualTo("Anna Lee");
-      assertThat(saved.seed()).isOne();
       assertThat(saved.pages().values())
           .filteredOn(work -> work.result() != Result.READ)
           .containsExactlyInAnyOrder(

@@ -58,6 +58,7 @@ class LessonScoresTest {
                 List.of(),
                 List.of(),
                 List.of(),
+                List.of(),
                 saved.activity().study()));
   }
 

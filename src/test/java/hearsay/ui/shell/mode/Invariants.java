@@ -210,7 +210,7 @@ final class Invariants {
         : press.equals("editor save") || (!text.isEmpty() && size(text) < size(earlier))) {
       unsaved = "";
     }
-    if (!unsaved.isEmpty() || !lab.lessons().unsaved().isEmpty()) {
+    if (!unsaved.isEmpty()) {
       assertThat(lab.run().mayQuit(() -> {})).as("quits without a question").isFalse();
       lab.gate().confirmation().dismiss();
     }

@@ -105,11 +105,6 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     then.accept(directory.resolve(++savedFiles + "-" + suggestedName));
   }
 
-  @Override
-  public void askStudentName(Consumer<String> then) {
-    then.accept("student");
-  }
-
   String question() {
     return lab.gate().confirmation().questionProperty().get();
   }
