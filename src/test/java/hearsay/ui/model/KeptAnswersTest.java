@@ -246,7 +246,7 @@ class KeptAnswersTest {
     assertThat(page()).isOne();
     assertThat(played.view().progress().visits().getFirst().answer()).isNull();
     assertThat(played.lab().caption().text())
-        .isEqualTo(Texts.of(Lessons.class, "attempts").get("dropped"));
+        .isEqualTo(Texts.of(Lessons.class).get("lesson.dropped"));
   }
 
   @Test
@@ -414,7 +414,7 @@ class KeptAnswersTest {
     assertThat(lessons.study().planProperty().get().next()).isInstanceOf(Next.InTopic.class);
     assertThat(model.notices().shown())
         .extracting(Notice::text)
-        .containsExactly(Texts.of(Lessons.class, "attempts").get("gone", file));
+        .containsExactly(Texts.of(Lessons.class).get("lesson.gone", file));
     played.open(LESSON, Phase.ASKING);
     assertThat(page()).isEqualTo(2);
   }

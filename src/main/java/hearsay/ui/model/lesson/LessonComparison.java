@@ -39,7 +39,6 @@ import org.slf4j.LoggerFactory;
 /// Application thread only.
 public final class LessonComparison {
   private static final Texts TEXTS = Texts.of(LessonComparison.class);
-  private static final Texts ATTEMPTS = Texts.of(LessonComparison.class, "attempts");
   private static final Logger LOG = LoggerFactory.getLogger(LessonComparison.class);
 
   /// The random seed of what-if scenarios. The outcome of a lesson does not depend on this seed.
@@ -179,12 +178,12 @@ public final class LessonComparison {
   private void showModelRun(Lesson upToPage) {
     int wanted = changes.get();
     modelRuns.add(
-        ATTEMPTS.get("model"),
+        TEXTS.get("world.model"),
         _ -> {
           var journal = LessonRun.record(upToPage, SEED, _ -> cancelUnless(wanted));
           return () -> {
             if (changes.get() == wanted) {
-              sessions.showEnd(() -> ATTEMPTS.get("model"), journal, List.of());
+              sessions.showEnd(() -> TEXTS.get("world.model"), journal, List.of());
             }
           };
         },

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// A background loader for built-in lessons and lesson files. Application thread only.
 final class LessonLoader {
   private static final Texts TEXTS = Texts.of(LessonLoader.class);
-  private static final Texts ATTEMPTS = Texts.of(LessonLoader.class, "attempts");
 
   /// One variant of the lesson with a key.
   ///
@@ -88,8 +87,8 @@ final class LessonLoader {
     if (Attempts.isFile(key) && Files.notExists(Path.of(key))) {
       return Optional.of(
           Notice.warning(
-              ATTEMPTS.phrase("gone", new ProcessNames.Verbatim(key)),
-              ATTEMPTS.phrase("gone.remedy")));
+              TEXTS.phrase("lesson.gone", new ProcessNames.Verbatim(key)),
+              TEXTS.phrase("lesson.gone.remedy")));
     }
     var more = problems.size() == 1 ? "" : TEXTS.get("lessons.problems", problems.size());
     return problems.stream()

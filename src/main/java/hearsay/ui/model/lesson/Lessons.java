@@ -53,7 +53,6 @@ import org.jspecify.annotations.Nullable;
 /// Application thread only.
 public final class Lessons {
   private static final Texts TEXTS = Texts.of(Lessons.class);
-  private static final Texts ATTEMPTS = Texts.of(Lessons.class, "attempts");
 
   /// The state of the lesson pane.
   public sealed interface View {
@@ -571,11 +570,11 @@ public final class Lessons {
         attempts.begin(
             wanted.key(), wanted.seed(), checkpoint == null ? null : continued.orElseThrow());
     if (checkpoint == null && continued.isPresent()) {
-      captions.showText(ATTEMPTS.phrase("dropped"));
+      captions.showText(TEXTS.phrase("lesson.dropped"));
     } else if (checkpoint != null && checkpoint.hasOwnWork(lesson)) {
       captions.showText(TEXTS.phrase("lesson.continued"));
     } else if (hasAnswers) {
-      captions.showText(ATTEMPTS.phrase("earlier"));
+      captions.showText(TEXTS.phrase("lesson.earlier"));
     }
     open = wanted;
     stage.markUnwatched();
