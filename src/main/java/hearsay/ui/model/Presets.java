@@ -171,8 +171,7 @@ public final class Presets {
       throw new IOException(
           read.problems().stream().filter(Problem::isFatal).findFirst().orElseThrow().toString());
     }
-    return Optional.of(
-        isFile ? Attempts.key(Path.of(name)) : read.lesson().get().id());
+    return Optional.of(isFile ? Attempts.key(Path.of(name)) : read.lesson().get().id());
   }
 
   private void show(WindowPreset preset, Optional<String> lesson, String name) {

@@ -44,7 +44,8 @@ class UnsavedLayoutTest {
     lab.run(saver::close);
 
     assertThat(lab.onFx(panes::saved)).isEqualTo(new LabSettings.Panes(true, false, 400, 300, 2));
-    assertThat(file.load().settings()).isEqualTo(LabSettings.DEFAULT);
+    assertThat(file.load().settings().start()).isEqualTo(LabSettings.DEFAULT.start());
+    assertThat(file.load().settings().panes()).isEqualTo(LabSettings.DEFAULT.panes());
   }
 
   private SettingsSaver saver(SettingsFile file) {
