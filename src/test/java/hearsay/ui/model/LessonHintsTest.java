@@ -10,6 +10,7 @@ import hearsay.journal.file.Session;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.PageVisit;
@@ -79,7 +80,7 @@ class LessonHintsTest {
   @ValueSource(strings = {"54132", "14253"})
   @Tag("long")
   void halvesSolvesThePartitionStepInAnyLayout(String leftToRight) throws IOException {
-    playByHints(LessonDriver.builtIn("partition-and-heal"), leftToRight);
+    playByHints(ReleasedLessons.of("partition-and-heal"), leftToRight);
   }
 
   @Test

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Page.Task;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
@@ -87,7 +88,7 @@ class LessonRecoveryTest {
 
   @Test
   void wrongCutsAreUndoneWithoutReplacingTheCluster() throws IOException {
-    try (var user = new LessonDriver("partition-and-heal")) {
+    try (var user = new LessonDriver(ReleasedLessons.of("partition-and-heal"))) {
       user.skipTo(1);
       var cluster = user.model.cluster();
       user.model.links().isolate("n1");
@@ -102,7 +103,7 @@ class LessonRecoveryTest {
 
   @Test
   void skippedStepsStillSetUpTheQuestion() throws IOException {
-    try (var user = new LessonDriver("partition-and-heal")) {
+    try (var user = new LessonDriver(ReleasedLessons.of("partition-and-heal"))) {
       user.skipTo(3);
 
       assertThat(user.holds(Expression.parse("groups = 2 and truths = 2"))).isTrue();
