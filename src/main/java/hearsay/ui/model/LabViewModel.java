@@ -776,9 +776,11 @@ public final class LabViewModel implements AutoCloseable {
   private MessageFilter.Mode messageMode() {
     if (appearance.allMessagesProperty().get() || presentation.hides(Concealed.SETUP)) {
       return MessageFilter.Mode.ALL;
+    } else if (presentation.hides(Concealed.TRAFFIC)) {
+      return MessageFilter.Mode.NONE;
     }
-    return presentation.hides(Concealed.TRAFFIC)
-        ? MessageFilter.Mode.NONE
+    return presentation.get().hidesDigests()
+        ? MessageFilter.Mode.WITHOUT_DIGESTS
         : MessageFilter.Mode.CATCHING_UP;
   }
 

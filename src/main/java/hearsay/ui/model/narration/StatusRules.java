@@ -177,7 +177,7 @@ final class StatusRules {
         totals,
         badges,
         data.verdict() instanceof Verdict.Partitioned cut ? cut.heal() : List.of(),
-        down.map(ClusterClaim.Down::last),
+        down.filter(_ -> !audience.hides(Concealed.REMEDY)).map(ClusterClaim.Down::last),
         now.names(),
         event);
   }

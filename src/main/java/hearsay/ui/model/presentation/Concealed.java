@@ -6,7 +6,8 @@ public enum Concealed {
   FUTURE,
   /// Expected curves and means, while a story has a question still to come.
   PREDICTIONS,
-  /// The style of gossip that would help, while a lesson has a task or question still to come.
+  /// The bar's offers to change the gossip or restart a node, while a lesson has a task or question
+  /// left.
   REMEDY,
   /// Conclusions, such as the order of two events, while any question is open.
   CONCLUSIONS,

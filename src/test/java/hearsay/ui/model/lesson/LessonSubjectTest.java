@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.GRAPH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Item;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.verdict.Verdict;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.ReleasedLessons;
@@ -40,11 +41,12 @@ class LessonSubjectTest {
   void theTableAndTheDigestsAreShownOnlyWhereTheyAreTheSubject(
       String id, boolean showsMerge, boolean hidesDigests) throws IOException {
     try (var window = new LessonDriver(ReleasedLessons.of(id))) {
+      window.lab.pulse();
       var shown = window.model.presentation().get();
 
       assertThat(shown.hides(Concealed.STATUS)).isFalse();
       assertThat(shown.showsMerge()).isEqualTo(showsMerge);
-      assertThat(shown.hidesDigests()).isEqualTo(hidesDigests);
+      assertThat(window.model.shownMessages().has(MessageKind.DIGEST)).isEqualTo(!hidesDigests);
     }
   }
 
@@ -68,6 +70,25 @@ class LessonSubjectTest {
       assertThat(bar.verdictProperty().get().detail())
           .isNotEmpty()
           .doesNotContainIgnoringCase("pull");
+    }
+  }
+
+  @Test
+  void theBarOffersARestartOnlyOnceNoTaskIsLeft() throws IOException {
+    var lesson =
+        lesson(
+            """
+            - {say: n1 crashes., do: crash n1}
+            - {say: Add 1., unlock: [plus-minus], turn: {goal: total = 1, solution: add 1 at n2}}
+            - {say: n3 crashes., do: crash n3}
+            """);
+    try (var window = new LessonDriver(lesson)) {
+      var offer = window.model.verdict().restartProperty();
+      window.until(() -> !window.lab.now().down().isEmpty());
+      assertThat(offer.get()).isEmpty();
+
+      window.skipTo(2);
+      window.until(() -> offer.get().equals("n3"));
     }
   }
 
