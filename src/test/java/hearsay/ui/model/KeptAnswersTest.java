@@ -183,7 +183,8 @@ class KeptAnswersTest {
     leaveAndReturn.run();
     played.until(Phase.FINISHED);
     assertThat(answers()).isEqualTo(before);
-    lessons.backTo(1);
+    lessons.back(); // the run of this page is no longer wanted when it starts
+    lessons.back();
     played.lab().until(() -> played.lab().value("n2") == 3);
   }
 

@@ -180,14 +180,19 @@ public final class LessonComparison {
     modelRuns.add(
         TEXTS.get("world.model"),
         _ -> {
-          var journal = LessonRun.record(upToPage, SEED, _ -> cancelUnless(wanted));
+          Journal journal;
+          try {
+            journal = LessonRun.record(upToPage, SEED, _ -> cancelUnless(wanted));
+          } catch (CancellationException unwanted) {
+            return () -> {};
+          }
           return () -> {
             if (changes.get() == wanted) {
               sessions.showEnd(() -> TEXTS.get("world.model"), journal, List.of());
             }
           };
         },
-        failure -> LOG.debug("The model run has ended early: {}", failure.toString()));
+        failure -> LOG.warn("A lesson's model solution could not be run: {}", failure.toString()));
   }
 
   private void cancelUnless(int wanted) {
