@@ -3,6 +3,7 @@ package hearsay.cli.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
+import hearsay.teach.lesson.ReleasedLessons;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
@@ -13,7 +14,10 @@ class LessonRunCommandTest {
     var output = new StringWriter();
     var writer = new PrintWriter(output, true);
 
-    assertThat(RootCommand.execute(writer, writer, "lesson", "run", "one-click")).isZero();
+    assertThat(
+            RootCommand.execute(
+                writer, writer, "lesson", "run", ReleasedLessons.file("one-click").toString()))
+        .isZero();
     assertThat(output.toString()).contains(": B (");
   }
 }

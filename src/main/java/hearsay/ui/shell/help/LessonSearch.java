@@ -73,7 +73,7 @@ final class LessonSearch {
     var title = lessons.text(lesson.title());
     return new Result(
         Action.named(title, () -> lessons.startBuiltIn(id)).enabledIf(lessons::areOffered),
-        TEXTS.get("menu.course"),
+        TEXTS.get("menu.lessons"),
         Direction.isolated(title),
         TEXTS.get("menu.lessons"),
         Course.summary(id));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.file.LessonLibrary;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +20,7 @@ class ManualRecordingTest {
   })
   void operationTaskIsMetOnlyInItsOwnDeliveryOrder(
       String id, Rule rule, String story, boolean isMet) throws Exception {
-    var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
+    var lesson = ReleasedLessons.of(id);
     var journal = Stories.record(rule, story).journal();
 
     assertThat(SessionReplay.mark(lesson, journal).getFirst().isMet()).isEqualTo(isMet);

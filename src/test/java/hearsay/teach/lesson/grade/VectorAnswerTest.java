@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Page;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.expression.Value;
-import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.LessonRun;
 import java.io.IOException;
 import java.util.List;
@@ -161,8 +161,7 @@ class VectorAnswerTest {
   }
 
   private static List<String> marks(AnswersFile answers, long seed) throws IOException {
-    var lesson =
-        LessonLibrary.open().find("vector-clocks", seed).orElseThrow().lesson().orElseThrow();
+    var lesson = ReleasedLessons.of("vector-clocks", seed);
     return answers.mark(lesson, LessonRun.play(lesson, seed)).stream()
         .map(
             mark ->
