@@ -2,6 +2,7 @@ package hearsay.ui.model.steps;
 
 import static hearsay.base.text.Wording.QUESTION;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
@@ -18,6 +19,7 @@ import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TopicScenes.Forward;
 import hearsay.ui.model.lesson.TopicScenes.Watching;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -115,12 +117,22 @@ class WatchTest {
     user.act(it -> it.steps().goToScene(TOPIC.scenes().size() - 1));
     goOnUntil(() -> forward() == Forward.CONTINUE);
 
+    var scheduler = user.model.cluster().settings().host().scheduler();
+
+    // The first scene is still unwatched. It opens while the window's clock stands still.
     user.model.steps().next();
+    await()
+        .pollInSameThread()
+        .pollInterval(Duration.ZERO)
+        .until(
+            () -> {
+              scheduler.sleep(Duration.ofMillis(5));
+              user.model.pulse(user.model.frameNanos());
+              return watching().filter(Watching::isAtStart).isPresent();
+            });
     user.next();
 
-    user.lab.until(() -> scene() == 0);
-    assertThat(press().kind()).isEqualTo(Press.Kind.SCENE);
-    assertThat(user.model.timeline().script().story().scenes()).hasSameSizeAs(TOPIC.scenes());
+    assertThat(watching()).contains(new Watching(TOPIC, true, Forward.NEXT));
   }
 
   @Test
