@@ -248,8 +248,7 @@ public final class LabViewModel implements AutoCloseable {
     updater = isBeside ? null : new PresentationUpdater(this);
     followLessons();
     new PracticePlayback(this);
-    announceLessonsAndRules();
-    announceScenes();
+    announceChanges();
   }
 
   private Timeline createTimeline() {
@@ -277,7 +276,8 @@ public final class LabViewModel implements AutoCloseable {
     lessons.viewProperty().subscribe(this::followLesson);
   }
 
-  private void announceLessonsAndRules() {
+  private void announceChanges() {
+    announceScenes();
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
