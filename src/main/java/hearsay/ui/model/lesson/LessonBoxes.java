@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -34,6 +35,9 @@ public final class LessonBoxes {
 
   /// For each kind of label, the journal position up to which the diagram has shown it.
   private final Map<EventLabels, Long> shownUntil = new EnumMap<>(EventLabels.class);
+
+  /// The journal that those positions refer to. `start over` begins another.
+  private @Nullable Journal shownRun;
 
   /// The boxes of the furthest page, which outlast its question.
   private @Nullable TypedBoxes latest;
@@ -72,6 +76,7 @@ public final class LessonBoxes {
   void reset() {
     diagnoses.clear();
     shownUntil.clear();
+    shownRun = null;
     page = -1;
     latest = null;
     open.set(null);
@@ -79,6 +84,11 @@ public final class LessonBoxes {
 
   /// Must be called before the views show `playing`.
   void follow(View.Playing playing) {
+    var run = journal.get();
+    if (!Objects.equals(run, shownRun)) {
+      shownRun = run;
+      shownUntil.clear();
+    }
     var visits = playing.progress().visits();
     if (page != visits.size() - 1) {
       page = visits.size() - 1;
@@ -98,7 +108,6 @@ public final class LessonBoxes {
     if (hasBoxes && label != null && latest == null) {
       exercise(label).ifPresent(exercise -> openBoxes(exercise, label));
     }
-    var run = journal.get();
     if (run != null) {
       new ShownPage(playing).labels().ifPresent(kind -> shownUntil.put(kind, run.end()));
     }
