@@ -52,6 +52,25 @@ class LessonLayoutTest {
   }
 
   @Test
+  void taskInALessonAboutTheDiagramGetsTheGraph() {
+    var stage = model.appearance().stageProperty();
+    var text =
+        """
+        {format: 1, id: a, title: A, minutes: 1, idea: A, show: space-time,
+         steps: [{say: A}, {say: B, unlock: plus-minus, turn: {goal: total > 0}}]}
+        """;
+    play(LessonFile.read(text, "a.yaml", 1));
+    assertThat(stage.get()).isEqualTo(StageView.DIAGRAM);
+
+    onFx(
+        () -> {
+          model.lessons().next();
+          return true;
+        });
+    until(model, () -> stage.get() == StageView.GRAPH);
+  }
+
+  @Test
   void aLessonAboutTheGraphShowsItUntilItCloses() {
     var stage = model.appearance().stageProperty();
     stage.set(StageView.DIAGRAM);

@@ -31,6 +31,17 @@ public record ShownPage(View view) {
     return view instanceof View.Playing(var lesson, _) ? Optional.of(lesson) : Optional.empty();
   }
 
+  /// What the lesson shows beside its furthest page. The space–time diagram has no controls, so a
+  /// task gets the graph instead.
+  public Optional<Lesson.Figure> figure() {
+    if (view instanceof View.Playing(var lesson, var progress)
+        && lesson.figure() == Lesson.Figure.SPACE_TIME
+        && lesson.pages().get(progress.visits().size() - 1).task() instanceof Turn) {
+      return Optional.of(Lesson.Figure.GRAPH);
+    }
+    return lesson().map(Lesson::figure);
+  }
+
   /// The number of options of the [#question]; 0 if there are none.
   public int optionCount() {
     return question().map(it -> it.options().size()).orElse(0);

@@ -192,7 +192,7 @@ public record Presentation(
     var lesson = page.lesson();
     var concealed = concealedBy(place.lesson());
     // A what-if scenario is about the values on the cards of both clusters.
-    var figure = lesson.map(it -> place.isWhatIf() ? Figure.GRAPH : it.figure());
+    var figure = page.figure().map(it -> place.isWhatIf() ? Figure.GRAPH : it);
     List<StageView> views =
         figure.isEmpty()
             ? List.of()
