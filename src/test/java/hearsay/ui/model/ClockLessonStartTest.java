@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -27,7 +28,7 @@ class ClockLessonStartTest {
     try (var lab = new PulsedLab()) {
       var lessons = lab.model().lessons();
 
-      lessons.start(lesson(id));
+      lessons.start(ReleasedLessons.of(id));
       lab.until(
           () ->
               lessons.viewProperty().get() instanceof View.Playing(_, var progress)

@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Item;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.Grade;
 import hearsay.teach.lesson.grade.Homework;
@@ -19,7 +20,7 @@ class CartLessonTest {
   @Test
   void cartIsAnsweredWithDigitsSavedAndGraded(@TempDir Path folder) throws IOException {
     var file = folder.resolve("answers.txt");
-    try (var user = new LessonDriver("or-set")) {
+    try (var user = new LessonDriver(ReleasedLessons.of("or-set"))) {
       user.skipTo(2);
       var answer = user.lessons.answer();
       answer.press(4);
@@ -34,7 +35,7 @@ class CartLessonTest {
       SavedAnswers.of("Anna", user.view().lesson(), 1, user.progress().visits()).save(file, "");
     }
 
-    try (var homework = new Homework(_ -> LessonDriver.builtIn("or-set"))) {
+    try (var homework = new Homework(_ -> ReleasedLessons.of("or-set"))) {
       assertThat(homework.mark(file).getFirst().criteria())
           .map(Grade.Criterion::isMet)
           .containsExactly(true, false);

@@ -3,6 +3,7 @@ package hearsay.ui.model.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.lesson.Page;
+import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.SavedAnswers;
@@ -104,7 +105,7 @@ class LessonRemoteTest {
 
   @Test
   void classVotesOnEveryCartOfTheItemsInPlay() throws IOException {
-    try (var user = new LessonDriver("or-set")) {
+    try (var user = new LessonDriver(ReleasedLessons.of("or-set"))) {
       var pages = user.view().lesson().pages();
       for (int page = 0; page < pages.size(); page++) {
         if (pages.get(page).task() instanceof Page.Task.Question it
