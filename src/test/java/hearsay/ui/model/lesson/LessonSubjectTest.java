@@ -133,8 +133,8 @@ class LessonSubjectTest {
         lesson(
             """
             - say: The reply of n2 belongs to the first read, and that of n3 to the second.
-              do: [manual on, consistency write 2 read 2, read at n1, m1>n2, read at n1,
-                m2>n1, m3>n3, m4>n1]
+              do: [manual on, consistency write 2 read 2, read at n1, read at n1,
+                m1>n2, m3>n1, m2>n3, m4>n1]
               until: answered(n1)
             """);
     try (var window = new LessonDriver(lesson)) {

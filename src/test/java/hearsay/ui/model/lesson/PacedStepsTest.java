@@ -92,7 +92,7 @@ class PacedStepsTest {
   /// The frames' clock runs so slowly here that many message delays would pass between two steps.
   @Tag("long")
   @ParameterizedTest
-  @ValueSource(strings = {"stale-read", "two-at-once", "crash-and-recover", "never-forgets"})
+  @ValueSource(strings = {"stale-read", "new-then-old", "crash-and-recover", "never-forgets"})
   void theAnswersAreThoseOfAHeadlessRun(String id) throws IOException {
     var lesson = ReleasedLessons.of(id);
     var expected = LessonRun.play(lesson, 1).questions();
