@@ -25,7 +25,9 @@ public record Headline(String words, String line) {
       choices.add(
           new Headline(
               sentence.substring(0, end.start()).replaceFirst(";$", ""),
-              status.detail().isEmpty() ? rest : rest + ". " + status.detail()));
+              status.detail().isEmpty()
+                  ? rest
+                  : rest + (rest.endsWith(".") ? " " : ". ") + status.detail()));
     }
     choices.add(new Headline(sentence, status.detail()));
     return List.copyOf(choices.reversed());

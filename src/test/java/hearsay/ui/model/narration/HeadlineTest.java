@@ -61,6 +61,15 @@ class HeadlineTest {
   }
 
   @Test
+  void aSentenceThatContinuesInTheLineEndsWithOneFullStop() {
+    var status =
+        new VerdictText(Kind.CONVERGED, "Merged: nothing was lost.", "n1 read 7", List.of());
+
+    assertThat(Headline.choices(status))
+        .contains(new Headline("Merged:", "nothing was lost. n1 read 7"));
+  }
+
+  @Test
   void clausesMoveToTheLineFromTheEndAndNoWordIsLost() {
     assertThat(choices("Lost update: all show 1; n2 crashed (n2: +1)", "True total 2"))
         .containsExactly(
