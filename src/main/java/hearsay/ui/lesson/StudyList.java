@@ -158,6 +158,17 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
 
   private void addMore(List<Node> rows) {
     rows.add(PageParts.link("openLesson", TEXTS.get("choice.open"), openFile));
+    var files = lessons.attempts().files();
+    for (var file : files) {
+      rows.add(
+          PageParts.entry(
+              "lesson-file-" + files.indexOf(file),
+              file.title(),
+              TEXTS.get(
+                  lessons.unfinishedTitle(file.key()).isPresent() ? "study.begun" : "study.taken"),
+              new Region(),
+              () -> lessons.resume(file.key())));
+    }
     for (var group : Course.MORE) {
       rows.add(label(group.title(), "lesson-unit"));
       group.lessons().forEach(id -> loaded(id).map(this::entry).ifPresent(rows::add));

@@ -6,7 +6,11 @@ import hearsay.run.Interlude;
 import hearsay.run.Scene;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
+import hearsay.teach.course.Course;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.StudyPlan;
+import hearsay.ui.model.lesson.TopicScenes.Forward;
 import hearsay.ui.model.presentation.Presentation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,10 +24,12 @@ import java.util.stream.Stream;
 final class Invariants {
   /// What a new window shows: at first, and at each press of a lecture that is given straight
   /// through.
-  record Reference(Screen first, Map<List<Object>, Screen> presses) {
+  record Reference(Screen first, StudyPlan plan, Map<List<Object>, Screen> presses) {
     static Reference of(Presses user, List<String> lectures) {
       var lab = user.window().lab;
-      var reference = new Reference(Screen.of(lab), new HashMap<>());
+      var reference =
+          new Reference(
+              Screen.of(lab), lab.lessons().study().planProperty().get(), new HashMap<>());
       for (var press : lectures) {
         do {
           user.find(press).orElseThrow().run();
@@ -57,6 +63,9 @@ final class Invariants {
   /// What Practice or a recording covers; null if neither is open, or the user has changed it.
   private Screen covered;
 
+  /// Whether its words were those of an interlude, which lasts only until the next move.
+  private boolean hadInterlude;
+
   /// The text that the user has typed or clicked into a story, and has neither saved nor discarded.
   private String unsaved = "";
 
@@ -87,6 +96,10 @@ final class Invariants {
     var storyBefore = lab.timeline().script().story();
     var next = lab.presentation().get().next();
     boolean wasInsidePress = isInsidePress();
+    var planBefore = plan();
+    var watching = lab.lessons().study().scenes().now();
+    boolean awaitsPick = watching.isPresent() && lab.picks().isAwaited();
+    hadInterlude = covered == null ? lab.timeline().script().interlude().isPresent() : hadInterlude;
     boolean isAgreed = name.equals("answer yes") || name.equals("answer discard");
     var done = isAgreed ? asking : name;
     hasAsked = false;
@@ -109,12 +122,19 @@ final class Invariants {
     }
     if (!isAsking) {
       checkResult(done, after);
+      checkStudy(done, planBefore, before, after);
       checkUnsavedWork(name, before, after, isSameStory);
     }
     user.screens().check(name);
     checkLecture(after);
     checkCover(isAsking ? name : done, before, after);
-    if (name.equals(Presses.NEXT) && next != Presentation.Next.UNPLANNED && isSameStory) {
+    if (name.equals(Presses.NEXT)
+        && watching.filter(it -> it.forward() == Forward.RETURN).isPresent()) {
+      assertThat(lab.steps().scenesProperty().get().canReturn()).as("back in the scene").isFalse();
+    } else if (name.equals(Presses.NEXT)
+        && next != Presentation.Next.UNPLANNED
+        && isSameStory
+        && !awaitsPick) {
       // At a refused step, only the words change. From inside a press, Next completes that press.
       assertThat(List.of(pressShown(lab), after.get("words"), isInsidePress()))
           .as("Next goes on with the lecture")
@@ -155,6 +175,55 @@ final class Invariants {
     }
   }
 
+  private StudyPlan plan() {
+    return lab.lessons().study().planProperty().get();
+  }
+
+  private void checkStudy(String press, StudyPlan planBefore, Screen before, Screen after) {
+    if (press.equals(Presses.FORGET)) {
+      assertThat(plan()).as("nothing of the student is left").isEqualTo(reference.plan());
+      return;
+    }
+    for (var topic : Course.TOPICS) {
+      var earlier = planBefore.of(topic);
+      var now = plan().of(topic);
+      assertThat(now.firstUnwatched())
+          .as("scenes stay watched")
+          .isGreaterThanOrEqualTo(earlier.firstUnwatched());
+      assertThat(now.isPassed()).as("guesses and skips pass no lesson").isFalse();
+      if (!press.equals(Presses.SOLVE)) {
+        assertThat(now.problemsInARow())
+            .as("only solving counts")
+            .isLessThanOrEqualTo(earlier.problemsInARow());
+      }
+    }
+    if (press.equals(Presses.PICK)) {
+      assertThat(after.parts()).as("a pick is no improvisation").isEqualTo(before.parts());
+    } else if (press.equals(Presses.CONTINUE)) {
+      assertThat(isShown(planBefore.next())).as("Continue opens %s", planBefore.next()).isTrue();
+    }
+  }
+
+  private boolean isShown(StudyPlan.Next next) {
+    var lessons = lab.lessons();
+    var lesson = lessons.key().filter(_ -> lessons.isPlaying());
+    return switch (next) {
+      case StudyPlan.Next.InTopic(var topic, var part) ->
+          switch (part) {
+            case WATCH ->
+                topic.scenes().stream()
+                        .anyMatch(it -> it.title().equals(lab.timeline().run().scene().title()))
+                    && !lab.modes().get().isSolving();
+            case TRY -> lesson.equals(Optional.of(topic.lesson()));
+            case PRACTISE ->
+                lab.modes().get().isSolving()
+                    && topic.problems().equals(Optional.of(lessons.practice().topic()));
+          };
+      case StudyPlan.Next.OtherLesson(var key, _) -> lesson.equals(Optional.of(key));
+      case StudyPlan.Next.Done _ -> lessons.viewProperty().get() instanceof Lessons.View.Choice;
+    };
+  }
+
   private void checkLecture(Screen now) {
     boolean hasStage = !now.has("practice") && !now.has("comparison") && !lab.lessons().isOpen();
     var expected = pressShown(lab).map(reference.presses()::get).filter(_ -> hasStage);
@@ -181,6 +250,9 @@ final class Invariants {
       var changed = new ArrayList<>(List.of("editor", "next"));
       if (covered.get("lesson").equals("list") || after.get("lesson").equals("list")) {
         changed.add("lesson");
+      }
+      if (hadInterlude) {
+        changed.add("words");
       }
       changed.addAll(Screen.PREFERENCES);
       assertThat(after.without(changed)).as("what was behind").isEqualTo(covered.without(changed));

@@ -1,6 +1,7 @@
 package hearsay.ui.shell.mode;
 
 import hearsay.story.BundledLecture;
+import hearsay.teach.course.Course;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
@@ -27,6 +28,10 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
 
   static final String NEXT = "menu.edit/command.forward";
   static final String COURSE = "menu.lessons/command.lessons";
+  static final String CONTINUE = "menu.lessons/lessons.next";
+  static final String FORGET = "menu.lessons/lessons.forget";
+  static final String PICK = "pick A";
+  static final String SOLVE = "problem solve";
   static final String BACK = "menu.edit/command.back";
   static final String EDIT = "menu.edit/story.edit";
   static final String RESET = "menu.cluster/name.resetAll";
@@ -73,7 +78,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
           "menu.cluster/updates/node.increment/",
           "menu.course/lectures/",
           "menu.lessons/command.lessons",
-          "menu.lessons/lessons.next",
+          CONTINUE,
           "menu.view/view.history/");
 
   private static final List<String> LESSONS =
@@ -179,9 +184,11 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
     }
     if (screen.get("practice").equals("solving")) {
       found.put("watch", practice::watch);
+      addProblem(lab.lessons(), found);
     } else {
       addStage(lab, found);
       addLesson(lab.lessons(), found);
+      addStudy(lab, found);
       addEditor(lab, found);
     }
     if (screen.get("practice").equals("watching")) {
@@ -250,6 +257,35 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
             }
           });
     }
+  }
+
+  private static void addStudy(LabViewModel lab, Map<String, Runnable> found) {
+    for (var id : List.of("lost-updates", "merging", "fifo")) {
+      var topic = Course.withId(id).orElseThrow();
+      for (var part : topic.parts()) {
+        found.put("study " + part + " " + id, () -> lab.lessons().study().open(topic, part));
+      }
+    }
+    if (lab.picks().openChoices() > 0) {
+      found.put(PICK, () -> lab.picks().pick(0));
+    }
+  }
+
+  private static void addProblem(Lessons lessons, Map<String, Runnable> found) {
+    var attempt = lessons.practice().attemptProperty().get();
+    if (attempt == null || attempt.handout().problem() == null) {
+      return;
+    }
+    found.put("problem scene", lessons.study()::explainProblem);
+    found.put(
+        SOLVE,
+        () -> {
+          var answers = attempt.boxes().exercise().boxes();
+          for (int box = 0; box < answers.size(); box++) {
+            attempt.boxes().textProperty(box).set(answers.get(box).answer().text());
+          }
+          lessons.practice().check();
+        });
   }
 
   private void addEditor(LabViewModel lab, Map<String, Runnable> found) {
