@@ -3,9 +3,13 @@ package hearsay.ui.model.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.importer.SessionLoader;
+import hearsay.teach.lesson.Page;
+import hearsay.teach.lesson.expression.Value;
+import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.mode.WindowMode;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,14 +130,13 @@ class UnsavedWorkTest implements SaveDialogs {
   @Test
   void oneQuestionSavesBookmarksAndAStoryButLeavesOutAnswers() throws Exception {
     var lessons = user.model.lessons();
-    user.act(() -> lessons.startBuiltIn("one-click"));
-    user.lab.until(
-        () -> {
-          if (!lessons.answer().press(1)) {
-            lessons.skip();
-          }
-          return lessons.answer().draftProperty().get() != null;
-        });
+    var quiz =
+        SmallLesson.of(
+            "rule: pn, nodes: 2",
+            "- {say: Guess., ask: {form: number, answer: value(n1), reveal: {say: So.}}}\n");
+    lessons.open(Files.writeString(directory.resolve("small.yaml"), quiz));
+    user.lab.until(() -> lessons.answer().isAskedFor(Page.Form.NUMBER));
+    lessons.answer().draftProperty().set(new Value.Count(BigInteger.ONE));
     lessons.commit();
     user.act(() -> user.model.storyFiles().open(file));
     user.edit("One", "First");
@@ -147,7 +150,7 @@ class UnsavedWorkTest implements SaveDialogs {
     user.lab.until(() -> hasQuit);
 
     assertThat(file).content().contains("scene: First");
-    assertThat(directory.resolve("one-click-answers.txt")).doesNotExist();
+    assertThat(directory.resolve("small-answers.txt")).doesNotExist();
     assertThat(SessionLoader.read(directory.resolve("session.hearsay"), _ -> {}).bookmarks())
         .hasSize(1);
   }
