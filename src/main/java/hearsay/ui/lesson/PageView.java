@@ -253,10 +253,10 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     }
   }
 
-  /// Only a teacher reads a reason. A student who takes the course alone has given no name.
+  /// Only a teacher reads a reason. A student who takes the course alone has no seed or name.
   private boolean isForTeacher() {
-    return !Course.LESSONS.contains(playing.lesson().id())
-        || !lessons.handIn().studentProperty().get().isBlank();
+    return !Course.LESSONS.contains(lessons.key().orElse(playing.lesson().id()))
+        || lessons.handIn().isNamed();
   }
 
   private Node reason() {

@@ -224,7 +224,7 @@ public final class LabViewModel implements AutoCloseable {
     partitions = new PartitionOffers(snapshot::get, run.settings().seed());
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
-    var whatIf = new LessonComparison(timeline, sessions, twin);
+    var whatIf = new LessonComparison(timeline, sessions, twin, run::submit);
     var presenting = appearance.presenting();
     var scenes = new TopicScenes(run, modes, presenting, activity, this::frameNanos, run()::watch);
     picks = new Picks(run, presentation, presenting);

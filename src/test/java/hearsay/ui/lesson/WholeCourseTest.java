@@ -33,8 +33,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /// from the grader's model solutions, and tasks are solved with *Show me*.
 @Tag("long")
 class WholeCourseTest {
-  /// With this seed, an answer in `lamport-clocks` is 11.
-  private static final long SEED = 5;
+  /// With this seed, an answer in `overtaken` is 22.
+  private static final long SEED = 4;
 
   private static final long HOP_NANOS = 40_000_000;
 
@@ -79,7 +79,7 @@ class WholeCourseTest {
     }
     student.press("#lessonAll");
 
-    assertThat(typedNumbers).contains("11");
+    assertThat(typedNumbers).contains("22");
     lab.until(() -> student.find("#lesson-corner") != null);
     scores.forEach((id, score) -> assertThat(listed(id)).as(id).contains(score));
     student.press("#lessonClose");

@@ -92,9 +92,13 @@ class DistinctLabelsTest {
     }
   }
 
-  /// Returns the card, the topic or the second cluster that contains a node, or else the window's root.
+  /// Returns the card, the topic or the second cluster that contains a node, or else the window's
+  /// root.
   private static Node target(Node node) {
-    var isTarget = node.getStyleClass().contains("card") || node.getStyleClass().contains("study-topic") || "twin".equals(node.getId());
+    var isTarget =
+        node.getStyleClass().contains("card")
+            || node.getStyleClass().contains("study-topic")
+            || "twin".equals(node.getId());
     return isTarget || node.getParent() == null ? node : target(node.getParent());
   }
 }

@@ -24,6 +24,11 @@ public final class HandIn {
     return student;
   }
 
+  /// Whether the student has entered a name, or has been given a seed on the command line.
+  public boolean isNamed() {
+    return !student.get().isBlank() || !seed.typed().isEmpty();
+  }
+
   /// The seed that selected the variant of the current lesson.
   public long seed() {
     return seed.value();

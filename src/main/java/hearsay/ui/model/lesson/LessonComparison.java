@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -47,6 +48,7 @@ public final class LessonComparison {
   private final Timeline timeline;
   private final Sessions sessions;
   private final Comparison twin;
+  private final Consumer<Runnable> press;
   private final ReadOnlyObjectWrapper<@Nullable Option> shown = new ReadOnlyObjectWrapper<>();
 
   private final BackgroundWork modelRuns = new BackgroundWork();
@@ -63,7 +65,9 @@ public final class LessonComparison {
   /// The progress text that identifies the scenario's background task.
   private String progressText = "";
 
-  public LessonComparison(Timeline timeline, Sessions sessions, Comparison twin) {
+  public LessonComparison(
+      Timeline timeline, Sessions sessions, Comparison twin, Consumer<Runnable> press) {
+    this.press = press;
     this.timeline = timeline;
     this.sessions = sessions;
     this.twin = twin;
@@ -186,11 +190,13 @@ public final class LessonComparison {
           } catch (CancellationException unwanted) {
             return () -> {};
           }
-          return () -> {
-            if (changes.get() == wanted) {
-              sessions.showEnd(() -> TEXTS.get("world.model"), journal, List.of());
-            }
-          };
+          Runnable show =
+              () -> {
+                if (changes.get() == wanted) {
+                  sessions.showEnd(() -> TEXTS.get("world.model"), journal, List.of());
+                }
+              };
+          return () -> press.accept(show); // an earlier press may still leave the lesson
         },
         failure -> LOG.warn("A lesson's model solution could not be run: {}", failure.toString()));
   }
