@@ -1,7 +1,6 @@
 package hearsay.ui.graph.legend;
 
 import hearsay.engine.node.peer.Reception;
-import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -52,10 +51,14 @@ public final class SeenSymbols {
     }
     if (!shown.crossLinks(now)) {
       symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
-    } else if (!shown.has(MessageKind.DIGEST)) {
+    } else if (!shown.hasDigests() && !(shown.isAll() && hasDigest(now))) {
       symbols.remove(Symbol.DIGEST);
     }
     return symbols;
+  }
+
+  private static boolean hasDigest(ClusterSnapshot now) {
+    return now.flights().values().stream().anyMatch(it -> it.message().kind().opensExchange());
   }
 
   /// Returns the symbols that occur before a journal position. Except for quorum replies, the

@@ -93,7 +93,7 @@ public final class MessageFilter {
             isAll || mode == Mode.NONE ? Map.of() : catchUps,
             selected,
             isInside,
-            mode != Mode.WITHOUT_DIGESTS);
+            mode == Mode.ALL || mode == Mode.CATCHING_UP);
     shown = next.equals(shown) ? shown : next;
   }
 

@@ -13,6 +13,8 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.graph.group.SideQuorum;
+import hearsay.ui.graph.legend.SeenSymbols;
+import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CollapsedNodes;
@@ -20,6 +22,7 @@ import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.model.LessonDriver;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.pulse.ShownMessages;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +73,26 @@ class LessonSubjectTest {
       assertThat(bar.verdictProperty().get().detail())
           .isNotEmpty()
           .doesNotContainIgnoringCase("pull");
+    }
+  }
+
+  @Test
+  void theLegendOfALessonInManualModeHasNoDigest() throws IOException {
+    var lesson =
+        lesson(
+            """
+            - {say: n1 adds 1., do: [add 1 at n1, wait, round everywhere, wait]}
+            - {say: Messages wait., do: [manual on, n2+1>m1]}
+            """);
+    try (var window = new LessonDriver(lesson)) {
+      window.skipTo(1);
+      window.lab.pulse();
+      var now = window.lessons.cluster();
+      var journal = window.model.cluster().journal();
+
+      assertThat(new SeenSymbols().drawn(now, journal, ShownMessages.ALL)).contains(Symbol.DIGEST);
+      assertThat(new SeenSymbols().drawn(now, journal, window.model.shownMessages()))
+          .doesNotContain(Symbol.DIGEST);
     }
   }
 
