@@ -106,7 +106,7 @@ public final class LessonLibrary {
     throw new UnknownLesson(
         titled.isEmpty()
             ? NearestWord.of(name, ids.keySet())
-                .map(near -> TEXTS.get("near", name, ids.get(near)))
+                .map(near -> TEXTS.get("near", name, ids.getOrDefault(near, near)))
                 .orElseGet(() -> TEXTS.get("none", name))
             : TEXTS.get("ambiguous", name, String.join(", ", titled)));
   }
