@@ -144,7 +144,10 @@ public final class Announcer {
                         .map(
                             event ->
                                 shown.hides(Concealed.VERDICTS) ? withoutVerdict(event) : event)
-                        .filter(event -> !omitsValues || !statesAValue(event))
+                        .filter(
+                            event ->
+                                !(omitsValues || shown.hides(Concealed.GRAPH))
+                                    || !statesAValue(event))
                         .filter(
                             event ->
                                 !shown.hides(Concealed.SETUP)

@@ -239,11 +239,15 @@ public final class SpaceTimeView extends StackPane {
   private String selectionText() {
     var selection = selectionState.selectionProperty().get();
     return switch (selection) {
-      case Selection.Event(var position) ->
-          DiagramTooltip.text(timeline, new DiagramHits.Hit(selection, position));
+      case Selection.Event(var position) -> describe(new DiagramHits.Hit(selection, position));
       case Selection.Node(var name) -> timeline.journal().latest().names().name(name);
       case Selection.None _, Selection.Frame _, Selection.Direction _ -> "";
     };
+  }
+
+  /// The description of an event states its node's value.
+  private String describe(DiagramHits.Hit hit) {
+    return presentation.hides(Concealed.GRAPH) ? "" : DiagramTooltip.text(timeline, hit);
   }
 
   private boolean isShowing() {
@@ -259,7 +263,7 @@ public final class SpaceTimeView extends StackPane {
       tip.hide();
       return;
     }
-    var text = DiagramTooltip.text(timeline, hit);
+    var text = describe(hit);
     var top = diagram.getParent().getBoundsInParent().getMinY();
     tip.show(text, event.getX(), event.getY() + top, getWidth(), getHeight());
   }

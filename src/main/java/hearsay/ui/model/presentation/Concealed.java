@@ -22,6 +22,9 @@ public enum Concealed {
   TRAFFIC,
   /// Some results of earlier steps, exports and other labels, while a lesson's question is open.
   RESULTS,
+  /// The whole graph, and any other statement of a node's value, while a lesson asks about a
+  /// diagram.
+  GRAPH,
   /// The whole space–time diagram.
   DIAGRAM,
   /// The entries and vectors on cards and messages, which count the updates in a node's past.

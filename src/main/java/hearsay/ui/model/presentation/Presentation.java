@@ -244,7 +244,7 @@ public record Presentation(
       concealed.addAll(Set.of(SETUP, STORY, DIAGRAM, STATE));
     } else if (page.awaitsAnswer()) {
       boolean needsDiagram = page.lesson().orElseThrow().figure() == Figure.SPACE_TIME;
-      concealed.add(needsDiagram ? STATE : DIAGRAM);
+      concealed.addAll(needsDiagram ? Set.of(Concealed.GRAPH, STATE) : Set.of(DIAGRAM));
     }
     if (!concealed.isEmpty()) {
       concealed.addAll(Set.of(CONCLUSIONS, RESULTS));

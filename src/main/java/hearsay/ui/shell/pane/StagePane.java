@@ -23,6 +23,7 @@ public final class StagePane extends Region {
   private final LabViewModel model;
   private final Region graph;
   private final StackPane diagramArea = new StackPane();
+  private final StackPane hiddenGraph = new StackPane();
   private @Nullable SpaceTimeView diagram;
 
   public StagePane(LabViewModel model, Region graph) {
@@ -33,16 +34,26 @@ public final class StagePane extends Region {
     setMinSize(0, 0);
     setPrefSize(0, 0);
     model.appearance().stageProperty().subscribe(this::show);
+    model
+        .presentation()
+        .hiding(Concealed.GRAPH)
+        .subscribe((_, _) -> show(model.appearance().stageProperty().get()));
   }
 
   private void show(StageView view) {
     if (view.hasDiagram() && diagram == null) {
       diagram = createDiagram();
     }
+    boolean showsGraph = view.hasGraph() && !model.presentation().hides(Concealed.GRAPH);
+    getChildren().remove(hiddenGraph);
+    if (view.hasGraph() && !showsGraph) {
+      hiddenGraph.getChildren().setAll(placeholder("graphHiddenByQuestion"));
+      getChildren().add(hiddenGraph);
+    }
     var losesFocus =
-        (graph.isFocusWithin() && !view.hasGraph())
+        (graph.isFocusWithin() && !showsGraph)
             || (diagramArea.isFocusWithin() && !view.hasDiagram());
-    graph.setVisible(view.hasGraph());
+    graph.setVisible(showsGraph);
     diagramArea.setVisible(view.hasDiagram());
     if (losesFocus) {
       requestFocus();
@@ -61,13 +72,18 @@ public final class StagePane extends Region {
             model.presentation(),
             model.lessons().boxes().openProperty());
     // The diagram keeps its place during a question, so that the cards do not move.
-    var placeholder = new Label();
-    placeholder.setId("diagramHiddenByQuestion");
-    LocalizedBindings.bind(placeholder.textProperty(), () -> TEXTS.get("pane.hidden"));
+    var placeholder = placeholder("diagramHiddenByQuestion");
     placeholder.visibleProperty().bind(model.presentation().hiding(Concealed.DIAGRAM));
     view.visibleProperty().bind(placeholder.visibleProperty().not());
     diagramArea.getChildren().addAll(view, placeholder);
     return view;
+  }
+
+  private static Label placeholder(String id) {
+    var placeholder = new Label();
+    placeholder.setId(id);
+    LocalizedBindings.bind(placeholder.textProperty(), () -> TEXTS.get("pane.hidden"));
+    return placeholder;
   }
 
   /// Focuses the graph or, if that is hidden, the diagram.
@@ -78,12 +94,13 @@ public final class StagePane extends Region {
 
   @Override
   protected void layoutChildren() {
-    var isBoth = graph.isVisible() && diagramArea.isVisible();
+    var isBoth = model.appearance().stageProperty().get().hasGraph() && diagramArea.isVisible();
     var isBeside = isBoth && getWidth() >= SIDE_BY_SIDE_RATIO * getHeight();
     var isBelow = isBoth && !isBeside;
     var x = isBeside ? Math.floor(getWidth() / 2) : 0;
     var y = isBelow ? Math.floor(getHeight() / 2) : 0;
     graph.resizeRelocate(0, 0, isBeside ? x : getWidth(), isBelow ? y : getHeight());
+    hiddenGraph.resizeRelocate(0, 0, graph.getWidth(), graph.getHeight());
     diagramArea.resizeRelocate(x, y, getWidth() - x, getHeight() - y);
   }
 }
