@@ -46,6 +46,8 @@ public final class StepText {
               message == null
                   ? TEXTS.get("move.update", node, operation.toString())
                   : TEXTS.get("move.push", node, operation.toString(), message);
+          case Step.Send it when it.to() == null ->
+              TEXTS.get("move.send.all", it.node(), it.message());
           case Step.Send it ->
               it.receivers().isEmpty()
                   ? TEXTS.get("move.send.nowhere", it.node(), it.message())

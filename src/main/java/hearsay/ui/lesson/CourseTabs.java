@@ -88,20 +88,24 @@ final class CourseTabs {
     topics
         .getContent()
         .layoutBoundsProperty()
-        .subscribe((_, _) -> Platform.runLater(() -> showCurrent(topics)));
+        .subscribe((_, _) -> Platform.runLater(() -> reveal(topics)));
     var panel = new BorderPane(topics);
     panel.setTop(column("study-header", () -> List.of(list.header()), sources));
     return panel;
   }
 
-  /// Scrolls a list that is at its top to the topic that *Continue* opens, if that is out of sight.
-  private static void showCurrent(ScrollPane list) {
+  /// Scrolls to *More* if it has just been pressed. A list that is at its top otherwise scrolls to
+  /// the topic that *Continue* opens, if that is out of sight.
+  private static void reveal(ScrollPane list) {
+    var more = list.getContent().lookup("#studyMore:focused");
     var current = list.getContent().lookup(".suggested");
     double height = list.getViewportBounds().getHeight();
-    if (current != null
+    double hidden = Math.max(1, list.getContent().getLayoutBounds().getHeight() - height);
+    if (more != null) {
+      list.setVvalue(Math.clamp(more.getLayoutY() / hidden, 0, 1));
+    } else if (current != null
         && list.getVvalue() == 0
         && current.getBoundsInParent().getMaxY() > height) {
-      double hidden = list.getContent().getLayoutBounds().getHeight() - height;
       list.setVvalue(
           Math.clamp((current.getBoundsInParent().getCenterY() - height / 2) / hidden, 0, 1));
     }

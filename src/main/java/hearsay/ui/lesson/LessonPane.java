@@ -60,15 +60,17 @@ public final class LessonPane extends BorderPane {
   private final VBox content = new VBox(scrollPane);
   private final Region course;
 
-  /// The pane's commands that open or save files.
+  /// The pane's commands that other features carry out.
   ///
   /// @param present takes a lecture and the index of a scene
+  /// @param back takes back a move in a task, or else turns the page
   public record FileActions(
       Runnable open,
       Consumer<Path> openRecent,
       ObjIntConsumer<BundledLecture> present,
       Runnable saveVotes,
-      Runnable saveAnswers) {}
+      Runnable saveAnswers,
+      Runnable back) {}
 
   public LessonPane(Lessons lessons, FileActions files) {
     this.lessons = lessons;

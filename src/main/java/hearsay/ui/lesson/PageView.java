@@ -295,8 +295,8 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
 
   /// Creates the footer. Its last row has the same place on every page.
   Region footer() {
-    var back = button("lessonBack", TEXTS.get("back"), lessons::back);
-    back.setDisable(playing.progress().shownPage() == 0);
+    var back = button("lessonBack", TEXTS.get("back"), files.back());
+    back.setDisable(playing.progress().shownPage() == 0 && phase() != Phase.TURN);
     var forward = isSummary() ? proceed() : isAsking() ? submit() : next();
     HBox.setHgrow(forward, Priority.ALWAYS);
     if (forward.getText().length() > MAX_BUTTON_CHARACTERS) {

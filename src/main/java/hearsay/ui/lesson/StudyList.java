@@ -52,12 +52,16 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
     var rows = new ArrayList<Node>();
     rows.add(label(TEXTS.get("study.about"), "course-about"));
     plan.topics().forEach(standing -> rows.add(topic(standing, plan.next())));
+    rows.add(PageParts.link("openLesson", TEXTS.get("choice.open"), openFile));
+    var arrow = label(showsMore.get() ? "▾" : "▸", "quiet");
+    arrow.setWrapText(false);
+    arrow.setMinWidth(Region.USE_PREF_SIZE);
     var more =
         PageParts.entry(
             "studyMore",
             TEXTS.get("study.more"),
             TEXTS.get("study.more.about"),
-            label(showsMore.get() ? "▾" : "▸", "quiet"),
+            arrow,
             () -> showsMore.set(!showsMore.get()));
     rows.add(more);
     if (showsMore.get()) {
@@ -157,7 +161,6 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
   }
 
   private void addMore(List<Node> rows) {
-    rows.add(PageParts.link("openLesson", TEXTS.get("choice.open"), openFile));
     var files = lessons.attempts().files();
     for (var file : files) {
       rows.add(

@@ -89,6 +89,7 @@ public final class PracticePane extends BorderPane {
     addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
     practice.attemptProperty().subscribe(this::show);
     practice.markingProperty().subscribe((_, marking) -> onChecked(marking));
+    study.planProperty().subscribe((_, _) -> showTexts());
     practice.failureProperty().subscribe((_, _) -> showTexts());
     LocalizedBindings.onLanguageChange(
         this,

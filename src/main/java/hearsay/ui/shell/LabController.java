@@ -125,7 +125,8 @@ public final class LabController {
             files::open,
             viewModel.run()::present,
             () -> files.saveVotes(room.getScene().getWindow()),
-            () -> files.saveAnswers(room.getScene().getWindow())));
+            () -> files.saveAnswers(room.getScene().getWindow()),
+            viewModel.steps()::back));
 
     bindAnnouncements();
   }

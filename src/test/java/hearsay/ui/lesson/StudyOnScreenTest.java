@@ -4,13 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic.Part;
+import hearsay.teach.lesson.file.LessonFile;
+import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.settings.SavedProblem;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabOnScreen;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import javafx.scene.control.Label;
+import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/// Presses the *Continue* button at the end of each part.
+/// What a student sees and presses in the parts of a topic.
 @Tag("long")
 class StudyOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
@@ -21,6 +31,8 @@ class StudyOnScreenTest {
     var topic = Course.withId("lost-updates").orElseThrow();
     lab.run(student.lessons()::choose);
     student.press("#watch-" + topic.id());
+    lab.until(() -> lab.isShown("#sceneNext"));
+    assertThat(List.of("#rule", "#partition", "#stepNext")).noneMatch(lab::isShown);
 
     lab.until(
         () -> {
@@ -48,10 +60,80 @@ class StudyOnScreenTest {
   }
 
   @Test
+  void questionAboutTheDiagramIsNotAnsweredByACardATipOrTheScreenReader() {
+    var spoken = new CopyOnWriteArrayList<String>();
+    lab.run(() -> lab.viewModel().announcer().lineProperty().subscribe(line -> spoken.add(line)));
+    start(
+        """
+        show: space-time
+        steps:
+          - say: What is the count at n2?
+            labels: boxes
+            do: [manual on, n1+400 n2+70 n1>n2 n2+3]
+            ask: {form: number, answer: value(n2), reveal: {say: Done., labels: state}}
+        """);
+    student.until(now -> now.phase() == Phase.ASKING);
+
+    assertThat(spoken).isNotEmpty().noneMatch(line -> line.contains("473"));
+    assertThat(lab.onFx(this::tips)).noneMatch(tip -> tip.contains("473"));
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.GRAPH));
+    assertThat(lab.isShown("#graphHiddenByQuestion")).isTrue();
+    assertThat(lab.isShown(".card")).isFalse();
+
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.BOTH));
+    lab.run(student.lessons()::reveal);
+    student.until(now -> now.phase() == Phase.REVEALED);
+    lab.until(() -> lab.isShown(".card"));
+    assertThat(lab.isShown("#graphHiddenByQuestion")).isFalse();
+    lab.until(() -> tips().stream().anyMatch(tip -> tip.contains("473")));
+  }
+
+  private void start(String pages) {
+    var text = "format: 1\nid: quiz\ntitle: Quiz\nminutes: 1\nidea: Sums.\nneeds: {nodes: 2}\n";
+    var read = LessonFile.read(text + pages, "quiz.yaml", 1);
+    var lesson = read.lesson().orElseThrow(() -> new AssertionError(read.problems()));
+    lab.run(() -> student.lessons().start(lesson));
+  }
+
+  /// Moves the mouse over the whole diagram, and returns the tips that it shows. JavaFX thread
+  /// only.
+  private Set<String> tips() {
+    var tips = new HashSet<String>();
+    var tip = (Label) student.find(".diagram-tip");
+    var canvas = tip.getParent().lookup("DiagramPane");
+    var area = canvas.localToScene(canvas.getLayoutBounds());
+    for (double x = area.getMinX(); x < area.getMaxX(); x += 8) {
+      for (double y = area.getMinY(); y < area.getMaxY(); y += 8) {
+        canvas.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_MOVED, x, y));
+        tips.add(tip.isVisible() ? tip.getText() : "");
+      }
+    }
+    return tips;
+  }
+
+  @Test
+  void backButtonTakesBackAMoveInATask() {
+    start(
+        """
+        steps:
+          - {say: Add 2., unlock: [plus-minus], turn: {goal: total = 2, solution: add 2 at n1}}
+        """);
+    student.until(now -> now.phase() == Phase.TURN);
+    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> student.lessons().cluster().operations().value().signum() > 0);
+
+    student.press("#lessonBack");
+
+    lab.until(() -> student.lessons().cluster().operations().value().signum() == 0);
+  }
+
+  @Test
   void continueLeadsFromTheSecondProblemToTheNextTopic() {
     var topic = Course.withId("merging").orElseThrow();
     var practice = student.lessons().practice();
     lab.run(() -> lab.viewModel().activity().changeStudy(it -> it.withPassed(topic.lesson())));
+    var missed = new SavedProblem("merge", "medium", "1", List.of(), true, true);
+    lab.run(() -> lab.viewModel().activity().addRecentProblem(missed));
     lab.run(student.lessons()::choose);
     student.press("#practise-" + topic.id());
 
@@ -66,6 +148,8 @@ class StudyOnScreenTest {
             }
           });
       student.press("#practice-check");
+      var standing = lab.onFx(() -> student.lessons().study().describe(topic, Part.PRACTISE));
+      assertThat(lab.text("#practiceDetail")).isEqualTo(standing);
       student.press("#practice-continue");
     }
 

@@ -49,6 +49,10 @@ class LessonHintsTest {
           entry("read at (n\\d)", (user, found) -> user.model.nodes().read(found.group(1))),
           entry("let (?:(m\\d)|[^.,]*?) arrive at (n\\d)", LessonHintsTest::letArrive),
           entry("the reply at (n\\d)", (user, found) -> deliverNewest(user, found.group(1), null)),
+          entry("click (m\\d(?:, m\\d)* and m\\d)", LessonHintsTest::clickMessages),
+          entry("both messages", LessonHintsTest::clickAllMessages),
+          entry("restart on (n\\d)\\. .* all neighbours", LessonHintsTest::restartAndSend),
+          entry("once the phone .* remove the eggs there", LessonHintsTest::removeOnPhone),
           entry("heal all", (user, _) -> user.model.links().healAll()),
           entry(
               "halves",
@@ -156,6 +160,32 @@ class LessonHintsTest {
             .filter(message -> name == null || message.name().equals(name))
             .toList();
     new MessageCommands(user.model.gate(), user.model.captions()).deliver(waiting.getLast());
+  }
+
+  /// Clicks the messages on their way to the last node.
+  private static void clickMessages(LessonDriver user, MatchResult found) {
+    var last = user.lessons.cluster().running().getLast().name();
+    for (var name : found.group(1).split(", | and ", -1)) {
+      deliverNewest(user, last, name);
+      user.lab.pulse();
+    }
+  }
+
+  private static void clickAllMessages(LessonDriver user, MatchResult found) {
+    var commands = new MessageCommands(user.model.gate(), user.model.captions());
+    user.lessons.cluster().waiting().forEach(commands::deliver);
+  }
+
+  private static void restartAndSend(LessonDriver user, MatchResult found) {
+    user.model.nodes().restart(found.group(1));
+    user.until(() -> user.lessons.cluster().down().isEmpty());
+    new MessageCommands(user.model.gate(), user.model.captions()).send(found.group(1), null);
+  }
+
+  private static void removeOnPhone(LessonDriver user, MatchResult found) {
+    user.settle();
+    var update = (Step.Operate) LessonCommands.parse("remove eggs at n1");
+    user.model.operations().operate(update.node(), update.operation());
   }
 
   private static void clickLink(LessonDriver user, MatchResult found) {

@@ -49,7 +49,7 @@ class HeardWindowTest {
       lab.run(() -> look(lab.stage().getScene().getRoot(), tab, nameless));
     }
     lab.run(lab.viewModel().lessons()::choose);
-    lab.until(() -> lab.isShown(".lesson-unit"));
+    lab.until(() -> lab.isShown("#studyMore"));
     lab.run(() -> look(lab.stage().getScene().getRoot(), "lessons", nameless));
     lab.robot().type(KeyCode.F1);
     lab.run(() -> look(lab.stage().getScene().getRoot(), "help", nameless));

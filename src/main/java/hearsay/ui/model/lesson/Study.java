@@ -131,7 +131,7 @@ public final class Study {
   /// Opens the scene that explains the open problem. *Continue* then returns to the problem.
   public void explainProblem() {
     var topic = Course.ofProblems(lessons.practice().topic());
-    visit(topic, Part.PRACTISE);
+    activity.changeStudy(it -> it.at(new Place(topic.id(), StudyPlan.LEFT_PROBLEM, "")));
     scenes.open(topic, topic.scenes().size() - 1);
   }
 

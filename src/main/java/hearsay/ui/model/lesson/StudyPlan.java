@@ -18,6 +18,9 @@ public record StudyPlan(List<Standing> topics, Next next) {
   /// How many problems in a row a topic needs.
   public static final int PROBLEMS_IN_A_ROW = 2;
 
+  /// Stands in a [SavedStudy.Place] for a problem that was left for the scene that explains it.
+  static final String LEFT_PROBLEM = "LEFT_PROBLEM";
+
   /// What a student has shown in one topic.
   ///
   /// @param firstUnwatched the index of a scene; their number if all have been watched
@@ -100,6 +103,9 @@ public record StudyPlan(List<Standing> topics, Next next) {
   private static Next next(List<Standing> topics, SavedStudy.Place place) {
     int last = Course.withId(place.topic()).map(Course.TOPICS::indexOf).orElse(0);
     var current = topics.get(last);
+    if (place.part().equals(LEFT_PROBLEM) && current.topic.problems().isPresent()) {
+      return new Next.InTopic(current.topic, Part.PRACTISE);
+    }
     for (var part : current.topic.parts()) {
       if (part.name().equals(place.part()) && !current.isDone(part)) {
         return new Next.InTopic(current.topic, part);

@@ -19,6 +19,8 @@ import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionList;
 import hearsay.ui.shell.action.ActionMenus;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -125,6 +127,7 @@ public final class BarController {
             lab.appearance().stageProperty(),
             lab.twin().shownProperty(),
             lab.lessons().viewProperty(),
+            lab.lessons().study().scenes().watchingProperty(),
             lab.presentation().hiding(Concealed.SETUP),
             lab.setupProperty())
         .forEach(input -> input.subscribe(this::showParts));
@@ -300,7 +303,15 @@ public final class BarController {
 
   /// Hides the controls that a preset or kiosk mode names, and those that a lesson replaces.
   private void showParts() {
-    var hidden = lab.appearance().hiddenProperty().get();
+    var hidden = new HashSet<>(lab.appearance().hiddenProperty().get());
+    // A student in a topic is not shown words that the course has yet to explain.
+    var study = lab.lessons().study();
+    if (study.scenes().watchingProperty().get().isPresent()) {
+      hidden.addAll(
+          List.of("step", "pace", "partition", "healAll", "concurrent", "rule", "consistency"));
+    } else if (lab.lessons().isPlaying() && study.topicOfLesson().isPresent()) {
+      hidden.addAll(List.of("rule", "consistency"));
+    }
     Stream.of(startOver, projector, pause, partition, healAll, concurrent, lessons)
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
     // A lesson has its own Back and Next.

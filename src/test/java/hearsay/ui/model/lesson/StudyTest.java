@@ -97,9 +97,10 @@ class StudyTest {
   }
 
   @Test
-  void problemLeadsToItsSceneAndContinueLeadsBack() {
+  void problemLeadsToItsSceneAndContinueLeadsBackEvenIfNoMoreAreNeeded() {
     var topic = Course.withId("lamport").orElseThrow();
     var practice = student.lessons.practice();
+    student.model.activity().changeStudy(it -> it.withPractised(topic.id()));
     study.open(topic, Part.PRACTISE);
     student.until(() -> practice.attemptProperty().get() != null);
     practice.attemptProperty().get().boxes().textProperty(0).set("1");
