@@ -68,7 +68,6 @@ class StudyOnScreenTest {
         show: space-time
         steps:
           - say: What is the count at n2?
-            labels: boxes
             do: [manual on, n1+400 n2+70 n1>n2 n2+3]
             ask: {form: number, answer: value(n2), reveal: {say: Done., labels: state}}
         """);
