@@ -6,7 +6,7 @@ import tools.jackson.databind.JsonNode;
 
 /// The stage of a scene at rest, as static SVG for a [PageHandout]. Links, waiting messages, the
 /// diagram and the chart are the [PagePictures] that the page's scripts show.
-record HandoutPicture(JsonNode page, JsonNode scene) {
+record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
   /// The room above and below the graph for the remarks on its cards, in pixels.
   private static final int MARGIN = 20;
 
@@ -53,7 +53,8 @@ record HandoutPicture(JsonNode page, JsonNode scene) {
         layout.path("width").asInt(),
         layout.path("height").asInt() + 2 * MARGIN,
         text("graph"),
-        shapes(layout, millis));
+        calls.at(scene.path("layouts").valueStream().toList().indexOf(layout), millis)
+            + shapes(layout, millis));
   }
 
   /// The phone's layout is legible on any screen. On paper, its band stands beside its cards.

@@ -24,6 +24,7 @@ import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.presentation.Concealed;
 import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -74,6 +75,7 @@ final class PageData {
   private final PageRounds rounds;
   private final PageDiagram diagram;
   private final PageInside inside;
+  private final List<NavigableMap<Long, CardPlan>> graphPlans = new ArrayList<>();
 
   private ClusterSnapshot shown;
   private PagePress press;
@@ -157,6 +159,11 @@ final class PageData {
     }
     finish();
     return scene;
+  }
+
+  /// Call it after [#read].
+  StillCalls calls() {
+    return new StillCalls(rounds.calls(), graphPlans, shown.names());
   }
 
   /// A press begins just before its first entry, however long the run was idle.
@@ -335,9 +342,9 @@ final class PageData {
     inside.writeTo(scene);
     var layouts = scene.putArray("layouts");
     if (!presses.stream().allMatch(PagePress::isInside)) {
-      graph
-          .plans(states.nodes(), session, shown)
-          .forEach((area, plans) -> layouts.add(layout(area, plans, /* isInside= */ false)));
+      var byArea = graph.plans(states.nodes(), session, shown);
+      byArea.forEach((area, plans) -> layouts.add(layout(area, plans, /* isInside= */ false)));
+      graphPlans.addAll(byArea.values());
     }
     for (var area : inside.areas()) {
       var plans = graph.plans(states.nodes(), area);

@@ -90,11 +90,13 @@ public final class PageExport {
   private static final List<String> SCRIPTS =
       List.of(
           "data",
+          "links",
           "rows",
           "carts",
           "buffers",
           "cards",
           "messages",
+          "inside",
           "graph",
           "charts",
           "board",
@@ -108,6 +110,7 @@ public final class PageExport {
 
   private final ObjectNode page = PageJson.object();
   private final PagePictures pictures = new PagePictures();
+  private final List<StillCalls> calls = new ArrayList<>();
 
   /// A part of a recording: the journal positions `from` to `to`, which are clamped to it.
   ///
@@ -121,6 +124,7 @@ public final class PageExport {
         .put("isStory", isStory)
         .put("language", Language.current().toLanguageTag());
     page.put("travel", PageWaits.TRAVEL_MILLIS).put("diagramEm", PageDiagram.EM);
+    page.put("addressPattern", LinkedText.ADDRESS.pattern());
     var texts = page.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
     texts.put("spreading", GossipRole.SPREADING.text()).put("stopped", GossipRole.STOPPED.text());
@@ -149,7 +153,7 @@ public final class PageExport {
     var data =
         new PageData(
             copy, first, presses, /* isStory= */ false, PageRounds.Curves.NONE, export.pictures);
-    export.add(data.read(range.at(), progress), journal.latest());
+    export.add(data.read(range.at(), progress), data, journal.latest());
     export.save(file);
   }
 
@@ -190,13 +194,14 @@ public final class PageExport {
           && presses.stream().noneMatch(PagePress::hasCaption)) {
         json.put("rule", ClusterChoice.name(journal.latest()));
       }
-      export.add(json, journal.latest());
+      export.add(json, data, journal.latest());
       done.add(scene);
     }
     export.save(file);
   }
 
-  private void add(ObjectNode scene, ClusterSnapshot end) {
+  private void add(ObjectNode scene, PageData data, ClusterSnapshot end) {
+    calls.add(data.calls());
     var type = end.rule().type();
     var legend =
         switch (type) {
@@ -226,8 +231,11 @@ public final class PageExport {
                 PagePictures.styles()
                     + resource("page.css")
                     + resource("graph.css")
+                    + resource("charts.css")
+                    + resource("inside.css")
+                    + resource("reader.css")
                     + resource("handout.css"),
-            "handout", PageHandout.of(JsonMapper.shared().readTree(json)),
+            "handout", PageHandout.of(JsonMapper.shared().readTree(json), calls),
             // Words, names and states are untrusted and must not be able to close the script
             // element.
             "data", json.replace("<", "\\u003c"),

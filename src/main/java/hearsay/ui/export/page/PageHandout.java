@@ -2,7 +2,6 @@ package hearsay.ui.export.page;
 
 import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
-import hearsay.ui.draw.SvgSurface;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,23 +23,24 @@ final class PageHandout {
     this.page = page;
   }
 
-  static String of(JsonNode page) {
+  static String of(JsonNode page, List<StillCalls> calls) {
     var handout = new PageHandout(page);
     handout.add("h1", "", page.path("title").asString());
     handout.add("p", "no-script", TEXTS.get("no_script"));
     var scenes = page.path("scenes");
     for (int index = 0; index < scenes.size(); index++) {
-      handout.addScene(scenes.path(index), scenes.size() > 1 ? (index + 1) + ". " : "");
+      handout.addScene(
+          scenes.path(index), calls.get(index), scenes.size() > 1 ? (index + 1) + ". " : "");
     }
     handout.add("p", "status", TEXTS.get("made"));
     return handout.html.toString();
   }
 
-  private void addScene(JsonNode scene, String number) {
+  private void addScene(JsonNode scene, StillCalls calls, String number) {
     var all = scene.path("presses").valueStream().toList();
     // A recording may have thousands of steps, and has no words.
     var presses = page.path("isStory").asBoolean() ? all : List.of(all.getLast());
-    var picture = new HandoutPicture(page, scene);
+    var picture = new HandoutPicture(page, scene, calls);
     var pictured =
         scene.path("isBoardOnly").asBoolean() ? List.<JsonNode>of() : keyPresses(presses);
     var title = scene.path("title").asString("");
@@ -144,7 +144,7 @@ final class PageHandout {
   private void add(String tag, String style, String text) {
     if (!text.isEmpty()) {
       // HTML drops a line break that follows the start of a pre element.
-      var content = (tag.equals("pre") ? "\n" : "") + SvgSurface.escaped(text);
+      var content = (tag.equals("pre") ? "\n" : "") + LinkedText.html(text);
       html.append("<%1$s class=\"%2$s\" dir=\"auto\">%3$s</%1$s>\n".formatted(tag, style, content));
     }
   }

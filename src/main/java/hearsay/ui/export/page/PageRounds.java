@@ -9,7 +9,9 @@ import hearsay.ui.model.gossip.ComparedScenes;
 import hearsay.ui.model.gossip.SceneCurves;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -42,7 +44,7 @@ final class PageRounds {
   private final List<SceneCurves> earlier;
   private final Pool<String> nodes;
   private final PagePictures pictures;
-  private final Track calls = new Track();
+  private final NavigableMap<Long, List<CallArrow>> calls = new TreeMap<>();
   private final Track charts = new Track();
   private final Pool<ObjectNode> arrows = new Pool<>();
   private SceneCurves curves;
@@ -56,7 +58,10 @@ final class PageRounds {
   }
 
   void sample(ClusterSnapshot now, long millis) {
-    calls.set(millis, CallArrow.of(now).stream().map(this::indexOf).toList());
+    var latest = CallArrow.of(now);
+    if (calls.isEmpty() || !calls.lastEntry().getValue().equals(latest)) {
+      calls.put(millis, latest);
+    }
     int size = now.nodes().size();
 
     curves = curves.at(now);
@@ -111,13 +116,19 @@ final class PageRounds {
   }
 
   long changedMillis() {
-    return Math.max(calls.changedMillis(), charts.changedMillis());
+    return Math.max(calls.lastKey(), charts.changedMillis());
+  }
+
+  NavigableMap<Long, List<CallArrow>> calls() {
+    return calls;
   }
 
   void writeTo(ObjectNode scene) {
+    var track = new Track();
+    calls.forEach((millis, it) -> track.set(millis, it.stream().map(this::indexOf).toList()));
     scene
         .set("arrows", PageJson.table(arrows.values().stream()))
-        .putPOJO("calls", calls.json())
+        .putPOJO("calls", track.json())
         .putPOJO("charts", charts.json());
   }
 }

@@ -47,7 +47,7 @@ function showBoard(press) {
   if (isNew(board, scene.index, offsetWidth, offsetHeight, em))
     placeBoard(offsetWidth - em, offsetHeight - em / 2, em);
   const text = boardText(press);
-  if (board.textContent !== text) board.textContent = text;
+  if (board.textContent !== text) board.replaceChildren(...linked(text));
 }
 
 const boardText = press => press.scene.boards[press.board]?.join('\n') ?? '';

@@ -34,20 +34,6 @@ function chooseArea({ width, height }) {
   return rivals.reduce((one, other) => (font(other) > font(one) ? other : one), usual);
 }
 
-// The share of an upright slide's height up to which the Inside stage grows with its width.
-const INSIDE_SHARE = 0.62;
-
-// The layout for a phone has the same size whatever the words need. If it does not fit, it scrolls.
-function chooseInsideArea() {
-  const [wide, narrow] = scene.insides;
-  if (!slide.matches('.tall, .short')) return wide;
-  const height = narrow.height - narrow.top,
-    wanted = Math.max(height, INSIDE_SHARE * slide.offsetHeight),
-    most = (height * graph.getBoundingClientRect().width) / narrow.width;
-  slide.style.setProperty('--inside-height', Math.min(wanted, most) + 'px');
-  return narrow;
-}
-
 function chooseLayout(time, press, isMoving) {
   const area =
     press.stage === 'inside' ? chooseInsideArea() : chooseArea(graph.getBoundingClientRect());

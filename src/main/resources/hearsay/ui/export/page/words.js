@@ -22,7 +22,7 @@ function statusAt(time, press) {
 
 function fillMessage(press, { tone = '', headline = '', totals = '', caption, note }, answer) {
   message.className = press.kind ?? '';
-  byId('words').textContent = press.words ?? '';
+  byId('words').replaceChildren(...linked(press.words));
   Object.assign(byId('verdict'), { className: tone, hidden: !headline }).replaceChildren(
     html('b', headline),
     ' ',

@@ -31,6 +31,7 @@ final class Browser implements AutoCloseable {
     chromium = new Phone(program.get(), directory, URI.create("about:blank"));
     chromium.call("Runtime.enable", Json.object());
     chromium.call("Log.enable", Json.object());
+    chromium.call("Network.enable", Json.object());
     resize(1280, 720);
     prefer("reduce", "light");
   }
@@ -163,6 +164,50 @@ final class Browser implements AutoCloseable {
 
   void await(String script, String expected) {
     chromium.awaits(script, expected);
+  }
+
+  /// Returns the displayed texts within an element that are smaller than a number of pixels, each
+  /// after its size.
+  List<String> textsSmallerThan(double pixels, String selector) throws InterruptedException {
+    return list(
+        """
+        [...document.querySelectorAll('%s *')]
+          .filter(it => it.checkVisibility() && !it.matches('title, option'))
+          .filter(it => [...it.childNodes].some(part => part.nodeType === 3 && part.data.trim()))
+          .map(it => {
+            const { a, b } = it.getScreenCTM?.() ?? { a: 1, b: 0 };
+            return [parseFloat(getComputedStyle(it).fontSize) * Math.hypot(a, b), it.textContent];
+          })
+          .filter(([size]) => size < %s - 0.01)
+          .map(([size, text]) => `${size.toFixed(1)} px: ${text}`)
+        """
+            .formatted(selector, pixels));
+  }
+
+  /// Returns what axe-core finds wrong with the page as it is shown.
+  List<String> accessibilityViolations() throws IOException, InterruptedException {
+    if (value("typeof axe").equals("undefined")) {
+      try (var axe = ClassLoader.getSystemResourceAsStream("axe.min.js")) {
+        var source = new String(axe.readAllBytes(), StandardCharsets.UTF_8);
+        chromium.call("Runtime.evaluate", Json.object().put("expression", source));
+      }
+    }
+    value(
+        """
+        (window.violations = null, axe.run({ iframes: false, preload: false }).then(result =>
+          violations = result.violations.flatMap(rule => rule.nodes.map(it => `${rule.id}: ${it.html}`))))
+        """);
+    await("violations !== null", "true");
+    return list("violations");
+  }
+
+  /// Returns the addresses of all that has been requested so far.
+  List<String> requests() throws InterruptedException {
+    value("0"); // receives the events that are under way
+    return chromium.events().stream()
+        .filter(it -> it.path("method").asString().equals("Network.requestWillBeSent"))
+        .map(it -> it.path("params").path("request").path("url").asString())
+        .toList();
   }
 
   /// Returns the printed PDF, with one character for each byte.

@@ -1,0 +1,33 @@
+package hearsay.ui.export.page;
+
+import hearsay.base.text.ProcessNames;
+import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.link.CallPainter;
+import hearsay.ui.graph.model.CallArrow;
+import hearsay.ui.graph.model.CardPlan;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+
+/// The calls of a scene's gossip rounds, for still pictures. A page cannot store the drawing of
+/// every round in every layout, so only those that the handout asks for are drawn.
+///
+/// @param arrows the calls, by the time from which they are shown
+/// @param layouts the plans of each of the scene's layouts, by the time from which each holds
+record StillCalls(
+    NavigableMap<Long, List<CallArrow>> arrows,
+    List<NavigableMap<Long, CardPlan>> layouts,
+    ProcessNames names) {
+
+  /// Returns the SVG of the arrows in the layout with an index.
+  String at(int layout, long millis) {
+    var painter =
+        new CallPainter(
+            PagePictures.PALETTE,
+            Objects.requireNonNull(layouts.get(layout).floorEntry(millis)).getValue(),
+            Objects.requireNonNull(arrows.floorEntry(millis)).getValue(),
+            Set.of());
+    return String.join("", SvgSurface.elements(surface -> painter.paint(surface, names)));
+  }
+}
