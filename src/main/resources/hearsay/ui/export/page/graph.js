@@ -34,9 +34,19 @@ function chooseArea({ width, height }) {
   return rivals.reduce((one, other) => (font(other) > font(one) ? other : one), usual);
 }
 
+const areaOf = press =>
+  press.stage === 'inside' ? chooseInsideArea() : chooseArea(graph.getBoundingClientRect());
+
+// A measure of how large the picture is in the room that the stage has now.
+function pictureSize(press) {
+  if (graph.hasAttribute('hidden')) return Math.min(diagram.offsetWidth / 2, diagram.offsetHeight);
+  const area = areaOf(press),
+    { width, height } = graph.getBoundingClientRect();
+  return area.plans[0].em * Math.min(width / area.width, height / (area.height - (area.top ?? 0)));
+}
+
 function chooseLayout(time, press, isMoving) {
-  const area =
-    press.stage === 'inside' ? chooseInsideArea() : chooseArea(graph.getBoundingClientRect());
+  const area = areaOf(press);
   const plan = area.plans[valueAt(area.plan, time) ?? 0],
     before = layout;
   if (plan === before?.plan) return;

@@ -3,6 +3,9 @@ const slide = byId('slide');
 
 const MAX_SLIDES = 1000;
 
+// The font size in pixels below which text is hard to read.
+const LEAST_TEXT = 11;
+
 const TAG = 'M-9-6H3L9 0L3 6H-9Z',
   RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0',
   ARROW = 'M-10 0H3V-4L10 0L3 4V0';
@@ -81,8 +84,7 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
   slide.classList.toggle('board-only', scene.isBoardOnly);
   slide.classList.toggle('captioned', !scene.presses.some(it => it.step));
   slide.classList.toggle('inside', stage === 'inside');
-  placeMessage();
-  showBoard(press);
+  placeMessage(press);
   byId('title').textContent =
     scene.title || (data.scenes.length > 1 ? `${say.scenes} ${scene.index + 1}` : data.title);
   byId('rule').textContent = scene.rule ?? '';
@@ -92,10 +94,17 @@ function drawSlide(press, time, { isMoving = false, isOnPaper = false, stage = p
   graph.toggleAttribute('hidden', stage === 'diagram');
   diagram.hidden = !hasDiagram(stage);
   curves.hidden = !chart.picture;
-  if (chart.picture) showCurves(chart);
-  showGraph(time, press, isMoving);
-  if (!diagram.hidden) showDiagram(time, isOnPaper);
+  const showStage = () => {
+    showBoard(press);
+    if (chart.picture) showCurves(chart);
+    showGraph(time, press, isMoving);
+    if (!diagram.hidden) showDiagram(time, isOnPaper);
+  };
+  // The legend explains what the stage shows, and may then need another line of the stage's room.
+  const legendHeight = byId('legend').offsetHeight;
+  showStage();
   showLegend(time, stage, isMoving);
+  if (byId('legend').offsetHeight !== legendHeight) showStage();
   showMessage(time, press, isOnPaper);
   if (isMoving) return;
   graph.setAttribute('aria-label', describeGraph(time));

@@ -1,5 +1,4 @@
-// The message bar: the words or the status, and a question with its choices. Its height is the same
-// for a whole scene, so that it never moves the stage.
+// The message bar: the words or the status, and a question with its choices.
 const message = byId('message');
 
 // How long a bookmark's text stays visible, in milliseconds.
@@ -8,7 +7,12 @@ const READ = 5000;
 // The most of the slide's height that the bar takes for choices, and the scale of the text for
 // which it asks. The line of an open question takes its room from the words, not from the stage.
 const MESSAGE_SHARE = 0.4;
-const choicesScale = press => (press.asked ? 0.66 : slide.matches('.tall') ? 0.72 : 0.88);
+const choicesScale = press => (press.asked ? 0.66 : 0.88);
+
+// The most of an upright slide's height that the bar takes before it repeats less, and before its
+// text shrinks.
+const BRIEF_SHARE = 0.3;
+const UPRIGHT_SHARE = 0.45;
 
 function statusAt(time, press) {
   const isCovered = press.words || scene.isBoardOnly;
@@ -34,21 +38,42 @@ function fillMessage(press, { tone = '', headline = '', totals = '', caption, no
   fillChoices(press, answer);
 }
 
-// Makes the bar as high as the scene's questions and explanations need, whatever the reader picks.
-function placeMessage() {
-  if (!isNew(slide, scene.index, slide.className, slide.offsetWidth, slide.offsetHeight)) return;
+// Returns the height that the scene's questions and explanations need, whatever the reader picks.
+function sceneHeight() {
   const text = message.firstElementChild;
-  message.style.overflow = 'hidden';
   let needed = 0;
-  const asking = scene.presses.filter(it => it.asked || questionOf(it));
-  for (const press of slide.matches('.short, .tall.inside') ? [] : asking) {
+  for (const press of scene.presses.filter(it => it.asked || questionOf(it))) {
     text.style.fontSize = choicesScale(press) + 'em';
     for (const pick of questionOf(press)?.choices.keys() ?? [0]) {
       fillMessage(press, statusAt(press.time, press), { pick, isFixed: pick > 0 });
       needed = Math.max(needed, text.offsetHeight + 4);
     }
   }
-  message.style.minHeight = Math.min(needed, MESSAGE_SHARE * slide.offsetHeight) + 'px';
+  return Math.min(needed, MESSAGE_SHARE * slide.offsetHeight);
+}
+
+// Returns the height that a press needs once it has come to rest.
+function pressHeight(press, answer) {
+  const text = message.firstElementChild;
+  text.style.fontSize = '';
+  fillMessage(press, statusAt(press.time, press), answer);
+  const room = BRIEF_SHARE * slide.offsetHeight - (boardText(press) ? slide.offsetHeight / 10 : 0);
+  text.classList.toggle('brief', text.offsetHeight > room);
+  return Math.min(text.offsetHeight + 4, UPRIGHT_SHARE * slide.offsetHeight);
+}
+
+// The bar keeps its height for a whole scene, so that it never moves the stage. An upright story
+// has no room for that.
+function placeMessage(press) {
+  const isUpright = slide.matches('.tall.story');
+  const answer = isUpright && questionOf(press) ? answerTo(questionOf(press)) : {};
+  const subject = isUpright ? [press.index, answer] : scene.index;
+  if (!isNew(slide, subject, slide.className, slide.offsetWidth, slide.offsetHeight)) return;
+  message.style.overflow = 'hidden';
+  message.firstElementChild.className = '';
+  message.style.minHeight = slide.matches('.short')
+    ? ''
+    : (isUpright ? pressHeight(press, answer) : sceneHeight()) + 'px';
   message.inputs = undefined;
 }
 
@@ -60,7 +85,8 @@ function showMessage(time, press, isOnPaper) {
     return;
   fillMessage(press, status, answer);
   const text = message.firstElementChild;
-  const em = parseFloat(getComputedStyle(message).fontSize) * (press.words ? 1.55 : 1.1);
+  text.style.fontSize = '';
+  const em = parseFloat(getComputedStyle(byId(press.words ? 'words' : 'caption')).fontSize);
   const least = isOnPaper
     ? 0.2
     : ((questionOf(press) && press.words ? 1.25 : 1) * SMALLEST_FONT) / em;
