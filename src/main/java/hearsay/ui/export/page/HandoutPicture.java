@@ -86,7 +86,7 @@ record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
     var shapes = new StringBuilder(markup(Track.at(layout.path("links"), millis).path("picture")));
     for (int index = 0; index < scene.path("nodes").size(); index++) {
       var part = markup(Track.at(layout.path("parts").path(index), millis));
-      shapes.append(HandoutCard.of(scene, plan, index, millis, part));
+      shapes.append(card(plan, index, millis, part));
     }
     for (var wait : layout.path("waits")) {
       var place = Track.at(wait.path("places"), millis);
@@ -95,6 +95,29 @@ record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
       }
     }
     return shapes.toString();
+  }
+
+  /// Returns the page's picture of the node with an index, if it has a card at that time.
+  private String card(JsonNode plan, int index, long millis, String part) {
+    var node = scene.path("nodes").path(index);
+    int state = Track.at(node.path("states"), millis).asInt(-1);
+    var box = plan.path("boxes").path(index);
+    if (state < 0 || !box.isObject()) {
+      return "";
+    }
+    var card = scene.path("cards").path(state);
+    var shape = scene.path("shapes").path(plan.path("shape").asInt());
+    return "<g class=\"node %s\" style=\"--strength:%s%%\" transform=\"translate(%s %s)\">%s%s%s</g>"
+        .formatted(
+            card.path("style").asString(),
+            card.path("strength").asInt(0),
+            box.path("x").asDouble(),
+            box.path("y").asDouble(),
+            markup(shape.path("faces").path(state)),
+            markup(shape.path("names").path(Track.at(node.path("titles"), millis).asInt())),
+            plan.has("faceHeight")
+                ? "<g transform=\"translate(0 %s)\">%s</g>".formatted(plan.path("faceHeight"), part)
+                : "");
   }
 
   /// Returns the layout for half a slide, unless the cards of a whole slide have more detail.

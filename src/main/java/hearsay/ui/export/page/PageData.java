@@ -60,8 +60,7 @@ final class PageData {
   private final PagePictures pictures;
   private final ObjectNode scene = PageJson.object();
   private final Pool<String> nodes = new Pool<>();
-  private final PageEntries entries = new PageEntries();
-  private final PageStates states = new PageStates(entries, nodes);
+  private final PageCards states = new PageCards(nodes);
   private final PageGraph graph = new PageGraph();
   private final PageWaits waits = new PageWaits();
   private final PageWords words = new PageWords();
@@ -114,7 +113,7 @@ final class PageData {
     time =
         new PageClock(
             origin, begin, QuickRun.changes(journal, presses.getFirst().position(), last));
-    messages = new PageMessages(nodes, time, entries);
+    messages = new PageMessages(nodes, time);
     captions = new PageCaptions(journal);
     merges = new MergeHistory(journal);
     rounds = new PageRounds(curves, nodes, pictures);
@@ -299,7 +298,6 @@ final class PageData {
     isChanged |= !shownSides.joinedIn().equals(sides.joinedIn());
     sides = shownSides;
     time.sample(shown.atNanos());
-    entries.advanceTo(shown);
     var status =
         captions.follow(shown, press, diagram.sample(shown, press, millis), isAtRest, millis);
     if (press.words().isEmpty()) {
@@ -332,13 +330,12 @@ final class PageData {
         .putPOJO("lingers", lingers.json())
         .putPOJO("silences", silences.json());
     scene.set("real", time.real()).set("clock", time.samples());
-    messages.writeTo(scene);
+    messages.writeTo(scene, pictures);
     words.writeTo(scene);
     captions.writeTo(scene);
     rounds.writeTo(scene);
     diagram.writeTo(scene);
     graph.writeTo(scene);
-    entries.writeTo(scene);
     inside.writeTo(scene);
     var layouts = scene.putArray("layouts");
     if (!presses.stream().allMatch(PagePress::isInside)) {
@@ -352,12 +349,17 @@ final class PageData {
       inside.writeTo(layout, area, plans, nodes.values(), pictures);
       scene.withArrayProperty("insides").add(layout);
     }
-    states.writeTo(scene, shown);
+    states.writeTo(scene, shown, pictures);
   }
 
   private ObjectNode layout(Box area, NavigableMap<Long, CardPlan> plans, boolean isInside) {
-    return graph
-        .json(area, plans, CardForm.of(shown), nodes.values(), pictures)
-        .putPOJO("waits", waits.json(session.journal(), plans, area, isInside, nodes, pictures));
+    var form = CardForm.of(shown);
+    var layout = graph.json(area, plans, form, nodes.values(), pictures);
+    var written = layout.withArrayProperty("plans").iterator();
+    plans.values().stream()
+        .distinct()
+        .forEach(it -> ((ObjectNode) written.next()).put("shape", states.shapeOf(it, area, form)));
+    return layout.putPOJO(
+        "waits", waits.json(session.journal(), plans, area, isInside, nodes, pictures));
   }
 }

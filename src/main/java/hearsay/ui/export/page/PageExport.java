@@ -91,9 +91,6 @@ public final class PageExport {
       List.of(
           "data",
           "links",
-          "rows",
-          "carts",
-          "buffers",
           "cards",
           "messages",
           "inside",
@@ -238,7 +235,7 @@ public final class PageExport {
             "handout", PageHandout.of(JsonMapper.shared().readTree(json), calls),
             // Words, names and states are untrusted and must not be able to close the script
             // element.
-            "data", json.replace("<", "\\u003c"),
+            "data", json.replace("</", "<\\/").replace("<!", "\\u003c!"),
             "script", script.toString());
     // One pass, because the user's words may look like a placeholder.
     var html =

@@ -104,7 +104,7 @@ final class PageGraph {
   }
 
   private String describe(ClusterSnapshot now) {
-    if (now.nodes().size() > PageStates.MAX_SPOKEN) {
+    if (now.nodes().size() > PageCards.MAX_SPOKEN) {
       return "";
     }
     var links =

@@ -28,7 +28,7 @@ final class PageMessages {
   private final class Flight {
     final Link link;
     final MessageShape shape;
-    final int row;
+    final int body;
     final long sentTicks;
     final long sentMillis = time.millis();
 
@@ -41,12 +41,12 @@ final class PageMessages {
     boolean isSampled;
     boolean isRedundant;
 
-    Flight(Link link, Message message, long ticks, boolean isNamed) {
+    Flight(Link link, Message message, ClusterSnapshot now, boolean isNamed) {
       this.link = link;
       shape = MessageShape.of(message);
-      row = isNamed ? entries.name(message) : entries.row(message);
-      sentTicks = ticks;
-      endTicks = ticks;
+      body = bodies.indexOf(message, now, isNamed);
+      sentTicks = time.ticks(now.atNanos());
+      endTicks = sentTicks;
     }
 
     @SuppressWarnings("EnumOrdinal") // the script indexes shapes in declaration order
@@ -59,20 +59,19 @@ final class PageMessages {
           .put("from", nodes.indexOf(link.from()))
           .put("to", nodes.indexOf(link.to()))
           .put("shape", shape.ordinal())
-          .put("row", row)
+          .put("body", body)
           .putPOJO("turns", isSampled || isRedundant ? turns : List.of(0));
     }
   }
 
   private final Pool<String> nodes;
   private final PageClock time;
-  private final PageEntries entries;
+  private final MessageBodies bodies = new MessageBodies();
   private final Map<FrameKey, Flight> flights = new LinkedHashMap<>();
 
-  PageMessages(Pool<String> nodes, PageClock time, PageEntries entries) {
+  PageMessages(Pool<String> nodes, PageClock time) {
     this.nodes = nodes;
     this.time = time;
-    this.entries = entries;
   }
 
   /// @param isNamed whether a new message shows its type
@@ -80,7 +79,7 @@ final class PageMessages {
     long ticks = time.ticks(after.atNanos());
     switch (event) {
       case JournalEvent.FrameSent sent ->
-          flights.put(sent.frame(), new Flight(sent.link(), sent.message(), ticks, isNamed));
+          flights.put(sent.frame(), new Flight(sent.link(), sent.message(), after, isNamed));
       case JournalEvent.FrameDelivered it ->
           end(it.frame(), ticks)
               .ifPresent(
@@ -95,7 +94,7 @@ final class PageMessages {
         if (moving != null) { // it may be a copy, or have waited until now
           flights.computeIfAbsent(
                       held.frame(),
-                      _ -> new Flight(moving.link(), moving.message(), ticks, isNamed))
+                      _ -> new Flight(moving.link(), moving.message(), after, isNamed))
                   .endTicks =
               time.ticks(held.dueNanos());
         }
@@ -142,7 +141,8 @@ final class PageMessages {
     }
   }
 
-  void writeTo(ObjectNode scene) {
+  void writeTo(ObjectNode scene, PagePictures pictures) {
+    scene.putPOJO("bodies", bodies.json(pictures));
     scene.set(
         "messages",
         PageJson.table(

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/// What the window's painters draw for a page. Pictures share their equal SVG elements.
+/// The still parts of a page's stage. Pictures share their equal SVG elements.
 final class PagePictures {
   /// Pictures have the light colours, which the [#styles] replace in dark mode.
   static final Palette PALETTE = Palette.of(false);
@@ -23,7 +23,13 @@ final class PagePictures {
 
   /// Returns the index of a drawing's picture.
   int add(Consumer<Surface> drawing) {
-    return pictures.indexOf(SvgSurface.elements(drawing).stream().map(elements::indexOf).toList());
+    return add(SvgSurface.elements(drawing));
+  }
+
+  /// Attributes get single quotes, which JSON need not escape. Texts hold neither kind.
+  int add(List<String> svg) {
+    return pictures.indexOf(
+        svg.stream().map(it -> elements.indexOf(it.replace('"', '\''))).toList());
   }
 
   int add(Panel panel, Box box) {

@@ -86,30 +86,3 @@ const ruler = Object.assign(html('canvas').getContext('2d'), {
   font: 'bold 100px Inter, Helvetica, Arial, sans-serif',
 });
 const textEms = text => ruler.measureText(text).width / 100;
-
-// Shortens a name by leaving out its middle. If another name would look the same, shows where the
-// two differ instead.
-function fitted(name, ems) {
-  let text = name;
-  for (let keep = name.length >> 1; textEms(text) > ems && keep > 0; keep--) {
-    const head = name.slice(0, keep),
-      tail = name.slice(-keep);
-    const alike = scene.nodes
-      .map(node => node.name)
-      .filter(other => other !== name && other.startsWith(head) && other.endsWith(tail));
-    let start = 0;
-    while (
-      alike.length &&
-      start < name.length &&
-      alike.every(other => other[start] === name[start])
-    )
-      start++;
-    const part = name.slice(start, start + 2 * keep);
-    text = !alike.length
-      ? `${head}…${tail}`
-      : alike.some(other => other.startsWith(part, start))
-        ? `${head}#${scene.nodes.findIndex(node => node.name === name) + 1}`
-        : `…${part}`;
-  }
-  return text;
-}

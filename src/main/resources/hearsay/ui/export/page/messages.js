@@ -7,6 +7,11 @@ const DISC = 0,
   MAX_MOVING = 300,
   CROSS = 'M-7-7L7 7M7-7L-7 7';
 
+// The height of an entry in a message's picture, and the least share of it that a redundant message
+// must have room for.
+const BODY_HEIGHT = 25,
+  LEAST_ZOOM = 0.8;
+
 // How much longer than the shortest link that of a leader may be, and its most pixels of height.
 const LEADER_LONGEST = 1.3,
   LEADER_HEIGHT = 76;
@@ -108,11 +113,24 @@ function leadersOf(moving) {
 }
 
 // How much a leader is enlarged, so that it takes most of its link.
-function leaderScale({ from, to }, width, height) {
+function leaderScale({ from, to }, { width, height }) {
   const route = routeOf(from, to),
     { angle } = route.at(0.5);
   const extent = Math.abs(Math.cos(angle)) > Math.SQRT1_2 ? width : height;
-  return Math.max(1, Math.min(LEADER_HEIGHT / height, (0.7 * route.length) / (extent + 20)));
+  return Math.min(LEADER_HEIGHT / height, (0.7 * route.length) / (extent + 20));
+}
+
+// Draws a message around the origin, with an arrowhead where the direction `angle` leaves its
+// outline.
+function drawMessage(parent, { index, width, height }, angle) {
+  const [x, y] = [width / 2 + 2, height / 2 + 2];
+  const reach = Math.min(x / Math.abs(Math.cos(angle)), y / Math.abs(Math.sin(angle)));
+  svg('path', parent, {
+    d: `M${reach + 1}-4l9 4l-9 4z`,
+    transform: `rotate(${(angle * 180) / Math.PI})`,
+  });
+  svg('rect', parent, { ...boxOf(-x, -y, 2 * x, 2 * y), rx: 5 });
+  parent.insertAdjacentHTML('beforeend', markup(index));
 }
 
 function drawMoving(parent, time, since) {
@@ -120,21 +138,20 @@ function drawMoving(parent, time, since) {
     moving = movingAt(time, since),
     leaders = leadersOf(moving);
   for (const message of [...moving.filter(it => !leaders.includes(it)), ...leaders]) {
-    const { from, to, shape, row, isLost, part, isNews } = message;
+    const { from, to, shape, isLost, part, isNews } = message;
     const isLeader = leaders.includes(message),
       isBeside = !isLeader && (crossingOf(message) || (leaders.length && !isNews)),
-      high = (isNews ? 2.1 : layout.band ? 1.7 : 1.5) * em;
+      body = scene.bodies[message.body],
+      zoom = (em * (isNews ? 2.1 : layout.band ? 1.7 : 1.5)) / BODY_HEIGHT;
+    // A redundant message gives up its content where that would crowd small cards.
     const hasEntries =
-      row >= 0 &&
+      body &&
       !isBeside &&
       (isLeader || layout.card !== 'dot') &&
-      !(rowsOf(row, 'LINES').length && shape === DIAMOND && !isNews);
-    const [width, height] = !hasEntries
-      ? [0, 0]
-      : linesOf(row)
-        ? linesSize(linesOf(row), 0.45 * high)
-        : [messageWidth(row, high), high];
-    const scale = isLeader && hasEntries ? leaderScale(message, width, height) : isBeside ? 0.6 : 1;
+      (isNews || layout.band || (zoom >= LEAST_ZOOM && !(body.isLines && shape === DIAMOND)));
+    const { width, height } = hasEntries ? body : { width: 0, height: 0 };
+    const usual = hasEntries ? Math.max(1, zoom) : isBeside ? 0.6 : 1;
+    const scale = isLeader && hasEntries ? Math.max(usual, leaderScale(message, body)) : usual;
     // Each direction has its own lane, which a leader needs only if another shares its link.
     const isAlone = isLeader && !leaders.some(it => it.from === to && it.to === from);
     const lane = isAlone ? 0 : hasEntries ? 0.58 * scale * height : 3;
@@ -154,7 +171,7 @@ function drawMoving(parent, time, since) {
     const style = { class: 'frame ' + kind, transform },
       radius = Math.min(8, 0.4 * em);
     if (isLost) svg('path', parent, { ...style, d: CROSS });
-    else if (hasEntries) drawMessage(svg('g', parent, style), row, angle, width, height);
+    else if (hasEntries) drawMessage(svg('g', parent, style), body, angle);
     else if (shape === SQUARE)
       svg('rect', parent, {
         ...style,

@@ -61,8 +61,10 @@ class CartPageTest {
       reader.says("jump(scene.end)");
 
       assertThat(reader.says(ITEMS)).isEqualTo(CartNames.items(items));
-      assertThat(reader.says("nodes[0].entries.textContent")).contains(basis);
-      assertThat(reader.says("nodes[1].entries.textContent")).contains(CartText.clockName(10_000));
+      assertThat(reader.says("nodes[0].card.querySelector('.content').textContent"))
+          .contains(basis);
+      assertThat(reader.says("nodes[1].card.querySelector('.content').textContent"))
+          .contains(CartText.clockName(10_000));
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
           .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
       assertThat(

@@ -39,14 +39,17 @@ class CustomRulePageTest {
       reader.awaits("byId('title').textContent", "run · " + ClusterChoice.name(journal.latest()));
       reader.says("jump(scene.end)");
 
-      assertThat(reader.says("nodes[0].entries.textContent")).contains("state");
+      assertThat(reader.says("nodes[0].card.querySelector('.content').textContent"))
+          .contains("state");
       assertThat(
               reader.says(
-                  "nodes.map(node => node.entries.querySelector('.letter').textContent).join('')"))
+                  "nodes.map(node => node.card.querySelector('.letter').textContent).join('')"))
           .isEqualTo("αβ");
       assertThat(reader.says("nodes[0].card.querySelector('title').textContent"))
           .contains("</script>");
-      assertThat(reader.says("nodes[0].entries.getBBox().width <= nodes[0].box.width"))
+      assertThat(
+              reader.says(
+                  "nodes[0].card.querySelector('.content').getBBox().width <= nodes[0].box.width"))
           .isEqualTo("true");
       assertThat(reader.says("nodes[0].card.querySelector('.value')?.textContent ?? ''"))
           .isEqualTo(rule.type().isCounter() ? "11" : "");

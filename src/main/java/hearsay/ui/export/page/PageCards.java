@@ -1,11 +1,13 @@
 package hearsay.ui.export.page;
 
-import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
-import hearsay.journal.description.Description.Kind;
+import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardContent;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardModels;
@@ -18,6 +20,7 @@ import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -27,22 +30,31 @@ import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What each node's card shows over time, taken from the window's [CardModel]s.
-final class PageStates {
+final class PageCards {
   /// The most nodes whose cards a screen reader reads in full.
   static final int MAX_SPOKEN = 12;
 
-  private static final Texts NODE = Texts.of(CardModel.class, "node");
+  /// The least font size in a phone's layout, which is not enlarged, and in a wider one.
+  static final double SMALLEST_ON_PHONE = 11;
+
+  private static final double SMALLEST_ON_SLIDE = 7;
+  private static final double WIDEST_PHONE = 480;
   private static final int GONE = -1;
 
-  private final PageEntries entries;
+  /// What is drawn, and what the page's scripts know of it.
+  private record Card(CardState state, ObjectNode json) {}
+
+  private record Title(String text, int colour) {}
+
   private final Pool<String> nodes;
-  private final Pool<ObjectNode> cards = new Pool<>();
+  private final Pool<Card> cards = new Pool<>();
+  private final Pool<Title> names = new Pool<>();
+  private final Pool<CardDrawing.Shape> shapes = new Pool<>();
   private final Map<String, Track> states = new HashMap<>();
   private final Map<String, Track> titles = new HashMap<>();
   private final Shades shades = new Shades();
 
-  PageStates(PageEntries entries, Pool<String> nodes) {
-    this.entries = entries;
+  PageCards(Pool<String> nodes) {
     this.nodes = nodes;
   }
 
@@ -74,15 +86,16 @@ final class PageStates {
             new CardModels.UiState(Map.of(), Map.of(), "", false, true, marks, badges),
             Highlights.NONE,
             PageCaptions.MUCH_LATER_NANOS);
+    boolean hasRows = Replicas.of(now).style() != EntryStyle.DOT;
     for (var name : NodeNames.sorted(models.keySet())) {
       var model = Objects.requireNonNull(models.get(name));
       var _ = nodes.indexOf(name);
-      var card =
-          marks.replays().containsKey(name)
-              ? opened(model.without(concealed).opened(), now)
-              : json(model.without(concealed), now);
-      track(states, name).set(millis, cards.indexOf(card));
-      track(titles, name).set(millis, model.title());
+      boolean isOpened = marks.replays().containsKey(name);
+      var card = isOpened ? model.without(concealed).opened() : model.without(concealed);
+      var state = state(card, isOpened, hasRows);
+      track(states, name).set(millis, cards.indexOf(new Card(state, json(card, state, now))));
+      var title = new Title(model.title(), Replicas.colour(now.displayName(name)));
+      track(titles, name).set(millis, names.indexOf(title));
     }
     states.keySet().stream()
         .filter(name -> !models.containsKey(name))
@@ -93,65 +106,85 @@ final class PageStates {
     return tracks.computeIfAbsent(node, _ -> new Track());
   }
 
-  /// The card is the node's memory. A version that is part of the state stands beside the value.
-  private ObjectNode opened(CardModel card, ClusterSnapshot now) {
-    var json = json(card, now).put("memory", NODE.get("memory"));
-    if (card.isEmptied()) {
-      json.put("emptied", card.emptiedText());
-    } else if (!card.version().isEmpty() && card.content().has(Kind.VERSION)) {
-      var pair = json.putArray("pair");
-      pair.addObject().put("figure", card.shortValue()).put("label", NODE.get("counter"));
-      pair.addObject().put("figure", card.version().substring(1)).put("label", NODE.get("version"));
-    }
-    return json;
+  private static boolean hasRequest(CardModel card) {
+    return card.lineKind().isRequest() || card.lineKind() == CardModel.LineKind.EARLIER;
   }
 
-  private ObjectNode json(CardModel card, ClusterSnapshot now) {
+  private static CardState state(CardModel card, boolean isOpened, boolean hasRows) {
+    var shade = card.shade();
+    boolean isHarmed = !card.harmText().isEmpty();
+    return new CardState(
+        card.shortValue(),
+        shade == null ? card.shortValue() : Shade.discText(card),
+        card.version(),
+        hasRows ? card.content() : new CardContent(List.of(), null, "", 0, 0),
+        card.isDown() && !isHarmed ? card.recoveryText() : card.badgeText(CardSize.FULL),
+        hasRequest(card) ? card.line() : card.statusText(),
+        shade == null ? "" : shade.shortText(),
+        card.role(),
+        card.isDown() || card.isGone(),
+        isHarmed,
+        isOpened,
+        isOpened && card.isEmptied() ? card.emptiedText() : "");
+  }
+
+  private static ObjectNode json(CardModel card, CardState state, ClusterSnapshot now) {
     var node = now.node(card.name()).orElseThrow();
-    boolean isDown = card.isDown() || card.isGone();
-    boolean isPlotted = now.rule().type().isCounter() && node.hasKnownValue() && !isDown;
-    boolean hasRequest =
-        card.lineKind().isRequest() || card.lineKind() == CardModel.LineKind.EARLIER;
     var shade = card.shade();
     var classes =
         Stream.of(
-            isDown ? "down" : "",
+            state.isDown() ? "down" : "",
             card.isBehind() ? "behind" : "",
-            card.harmText().isEmpty() ? "" : "harmed",
+            state.isHarmed() ? "harmed" : "",
             card.role() == GossipRole.NONE ? "" : card.role().name(),
             shade == null ? "" : "heard by-" + shade.style().keyword(),
             shade != null && shade.isStrong() ? "strong" : "",
-            hasRequest ? "request-" + card.lineKind() : "");
+            hasRequest(card) ? "request-" + card.lineKind() : "");
     var json =
         PageJson.object()
             .put("value", card.shortValue())
-            .put("version", card.version())
-            .put("row", entries.row(card.content()))
             .put(
                 "style",
                 classes
                     .filter(it -> !it.isEmpty())
                     .collect(Collectors.joining(" "))
                     .toLowerCase(Locale.ROOT))
-            .put(
-                "above",
-                card.isDown() && card.harmText().isEmpty()
-                    ? card.recoveryText()
-                    : card.badgeText(CardSize.FULL))
-            .put("below", hasRequest ? card.line() : card.statusText())
+            .put("below", state.below())
             .put("spoken", now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "");
-    if (isPlotted) {
+    if (now.rule().type().isCounter() && node.hasKnownValue() && !state.isDown()) {
       json.putPOJO("number", node.shownValue());
     }
     if (shade != null) {
-      json.put("strength", Math.round(100 * shade.strength())).put("heard", shade.shortText());
-      json.put("disc", Shade.discText(card));
+      json.put("strength", Math.round(100 * shade.strength()));
     }
     return json;
   }
 
-  void writeTo(ObjectNode scene, ClusterSnapshot end) {
-    scene.putPOJO("cards", cards.values());
+  /// Returns the index of the pictures that a plan's cards use.
+  int shapeOf(CardPlan plan, Box area, CardForm form) {
+    var metrics = plan.metrics();
+    return shapes.indexOf(
+        new CardDrawing.Shape(
+            metrics,
+            form == CardForm.BUFFER && metrics.size() != CardSize.DOT,
+            area.width() <= WIDEST_PHONE ? SMALLEST_ON_PHONE : SMALLEST_ON_SLIDE));
+  }
+
+  /// Call it once all shapes are known.
+  void writeTo(ObjectNode scene, ClusterSnapshot end, PagePictures pictures) {
+    var texts = names.values().stream().map(Title::text).toList();
+    scene
+        .putPOJO("cards", cards.values().stream().map(Card::json).toList())
+        .putPOJO("titles", texts);
+    var drawn = scene.putArray("shapes");
+    for (var shape : shapes.values()) {
+      var drawing = new CardDrawing(shape, texts.stream().distinct().toList());
+      var json = drawn.addObject();
+      var faces = json.putArray("faces");
+      cards.values().forEach(it -> faces.add(pictures.add(drawing.face(it.state))));
+      var chips = json.putArray("names");
+      names.values().forEach(it -> chips.add(pictures.add(drawing.name(it.text, it.colour))));
+    }
     var list = scene.putArray("nodes");
     for (var node : nodes.values()) {
       list.addObject()

@@ -1,0 +1,273 @@
+package hearsay.ui.export.page;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.description.Description.Kind;
+import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardContent;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.CardModel;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.GossipRole;
+import java.util.List;
+
+/// Draws the cards or discs of one size, for a page and its handout. A card starts at the origin.
+/// Its name is a picture of its own, so that nodes share the pictures of equal states.
+final class CardDrawing {
+  private static final Texts NODE = Texts.of(CardModel.class, "node");
+  private static final Texts STATE = Texts.of(CardContent.class, "state");
+
+  /// The least diameter of a disc that has room for a name. `graph.js` has it too.
+  private static final double NAMED_DISC = 36;
+
+  /// The largest font size of the remarks above and below a card. `graph.js` has it too.
+  private static final double LARGEST_REMARK = 22;
+
+  /// What all cards of a layout have in common.
+  ///
+  /// @param smallest the least font size; detail that would need less is left out
+  record Shape(CardMetrics metrics, boolean hasBuffer, double smallest) {}
+
+  private final Shape shape;
+  private final List<String> names;
+  private final double em;
+  private final double width;
+
+  /// The height of what stands above the buffer and the opened part.
+  private final double height;
+
+  private final boolean isDisc;
+  private final boolean isFull;
+  private final double pad;
+  private final double header;
+
+  /// The width of the widest name's chip, and the most that its text may take.
+  private final double chip;
+
+  private final double nameRoom;
+
+  /// @param names those of all nodes
+  CardDrawing(Shape shape, List<String> names) {
+    this.shape = shape;
+    this.names = names;
+    var metrics = shape.metrics;
+    em = metrics.em();
+    width = metrics.width();
+    height = metrics.faceHeight() - (shape.hasBuffer ? metrics.bufferHeight() : 0);
+    isDisc = metrics.size() == CardSize.DOT;
+    isFull = metrics.size() == CardSize.FULL;
+    pad = (isFull ? 0.4 : 0.25) * em;
+    header = Math.min(1.5 * em, height - 2 * pad);
+    nameRoom = isDisc ? 0.9 * width : Math.max(0.55 * width, isFull ? width - 4 * em : 0);
+    double widest = names.stream().mapToDouble(Markup::ems).max().orElse(0);
+    chip = Math.min(nameRoom, widest * em) + 0.6 * em;
+  }
+
+  List<String> name(String title, int colour) {
+    var svg = new Markup(shape.smallest);
+    var name = distinct(title, svg);
+    if (!isDisc) {
+      double size = svg.size(name, em, nameRoom);
+      var box = new Box(pad, pad, size * Markup.ems(name) + 0.6 * em, header);
+      svg.group(
+          "owner",
+          colour,
+          it -> {
+            it.rectangle("", box, 0.3 * em);
+            it.write(name, "name chip", box.center().x(), box.center().y(), size, nameRoom);
+          });
+    } else if (width >= NAMED_DISC) {
+      svg.write(name, "name", width / 2, 0.3 * width, 0.32 * width, nameRoom);
+    }
+    return svg.elements();
+  }
+
+  /// Shortens a name. If another would then look the same, it ends in the node's number.
+  private String distinct(String name, Markup svg) {
+    var shown = svg.shortened(name, nameRoom);
+    if (shown.equals(name)
+        || names.stream().filter(it -> svg.shortened(it, nameRoom).equals(shown)).count() < 2) {
+      return shown;
+    }
+    var number = "#" + (names.indexOf(name) + 1);
+    return svg.shortened(name, nameRoom - shape.smallest * Markup.ems(number)) + number;
+  }
+
+  List<String> face(CardState state) {
+    var svg = new Markup(shape.smallest);
+    double radius = !isDisc ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : width / 2;
+    svg.rectangle("card", new Box(0, 0, width, shape.metrics.memoryHeight()), radius);
+    if (isDisc) {
+      drawDisc(svg, state);
+    } else {
+      svg.section("content", () -> drawContent(svg, state));
+      drawRemarks(svg, state);
+    }
+    if (state.content().has(Kind.DELIVERED)) {
+      svg.section("buffer", () -> drawBuffer(svg, state.content()));
+    }
+    return svg.elements();
+  }
+
+  private void drawDisc(Markup svg, CardState state) {
+    boolean isNamed = width >= NAMED_DISC;
+    double room = 0.9 * width;
+    if (svg.fits(state.disc(), room) && shape.smallest <= 0.75 * width) {
+      double y = (isNamed ? 0.68 : 0.5) * width;
+      svg.write(state.disc(), "value", width / 2, y, (isNamed ? 0.45 : 0.62) * width, room);
+    }
+    if (state.isDown()) {
+      svg.add(
+          "<path class=\"cross\" d=\"M0 0L%1$s %1$sM%1$s 0L0 %1$s\"/>"
+              .formatted(Markup.number(width)));
+    } else if (!state.below().isEmpty()) {
+      svg.write(state.below(), "tag below", width / 2, 1.3 * width, 0.35 * width, 4 * width);
+    }
+  }
+
+  private void drawContent(Markup svg, CardState state) {
+    var cart = state.content().cart();
+    if (!state.emptied().isEmpty() || (state.isOpened() && hasPair(state))) {
+      drawMemory(svg, state);
+    } else if (cart == null) {
+      drawCounter(svg, state);
+    } else {
+      double top = pad + header + 0.25 * em;
+      var box = new Box(pad, top, width - 2 * pad, Math.max(0, height - pad / 2 - top));
+      new CartDrawing(svg, em).draw(state.content(), cart, box, isFull);
+      if (!cart.clock().isEmpty()) {
+        double room = width - 3 * pad - chip;
+        svg.write(cart.clock(), "clock warning", width - pad, pad + header / 2, 0.95 * em, room);
+      }
+    }
+  }
+
+  /// The value stands beside a short name, and under a long one.
+  private void drawCounter(Markup svg, CardState state) {
+    double spare = height - 2 * pad - header;
+    double wanted =
+        Math.max((isFull ? 0.38 : 0.48) * height, RowDrawing.LABELLED_ENTRY * shape.smallest);
+    boolean hasRows =
+        RowDrawing.hasState(state.content()) && spare >= RowDrawing.LINE * shape.smallest;
+    double rows = hasRows ? Math.min(spare, wanted) : 0;
+    double floor = height - pad - rows;
+    double versionRoom = isFull ? Math.min(2.4, Markup.ems(state.version())) * em : 0;
+    double ems = Markup.ems(state.value());
+    double left = 2 * pad + chip;
+    double right = width - pad - versionRoom;
+    double beside = Math.min((right - left) / ems, 1.05 * (floor - pad));
+    double under = Math.min((width - 2 * pad) / ems, 1.05 * (floor - pad - header));
+    boolean isBeside = chip < width / 3 ? beside >= Math.min(2 * em, under) : beside > 2 * under;
+    double size = Math.max(shape.smallest, Math.min(3 * em, isBeside ? beside : under));
+    double x = isBeside ? Math.max(width / 2, left + size * ems / 2) : width / 2;
+    double y = (pad + (isBeside ? 0 : header) + floor) / 2;
+    svg.writeMarkup(SvgSurface.escaped(state.value()), "value", x, y, size);
+    if (isFull && svg.fits(state.version(), versionRoom)) {
+      svg.write(state.version(), "version", width - pad, pad + header / 2, em, versionRoom);
+    }
+    if (hasRows) {
+      new RowDrawing(svg, em)
+          .drawState(state.content(), new Box(pad, floor, width - 2 * pad, rows));
+    }
+  }
+
+  /// Whether the version is part of the state, and so stands beside the value.
+  private static boolean hasPair(CardState state) {
+    return !state.version().isEmpty() && state.content().has(Kind.VERSION);
+  }
+
+  /// Draws the face of an opened card. A low face has its content beside the name.
+  private void drawMemory(Markup svg, CardState state) {
+    boolean isLow = height < 5 * em;
+    double small = Math.max(shape.smallest, 0.82 * em);
+    var memory = NODE.get("memory");
+    var labels = List.of(NODE.get("counter"), NODE.get("version"));
+    double labelsWidth = 2 * small * labels.stream().mapToDouble(Markup::ems).max().orElseThrow();
+    double indent = Math.max(chip, small * Markup.ems(memory));
+    boolean hasTitle = !isLow || indent + labelsWidth <= width - 2 * pad;
+    if (hasTitle) {
+      double x = isLow ? pad : 2 * pad + chip;
+      svg.write(memory, "memory", x, pad + header / 2 + (isLow ? header : 0), small, width - x);
+    }
+    double left = pad + (!isLow ? 0 : hasTitle ? indent : chip);
+    double top = pad + (isLow ? 0 : header);
+    double room = width - pad - left;
+    if (!state.emptied().isEmpty()) {
+      // Without a title, the line below the name has the card's whole width.
+      double x = hasTitle ? left + room / 2 : width / 2;
+      double y = ((hasTitle ? top : top + header) + height) / 2;
+      svg.write(state.emptied(), "emptied warning", x, y, 1.2 * em, hasTitle ? room : width);
+      return;
+    }
+    double floor = height - RowDrawing.LINE * small - pad / 2;
+    double size = Math.min(3 * em, 1.1 * (floor - top));
+    double half = Math.max(room, Math.min(labelsWidth, width - 2 * pad)) / 2;
+    var figures = List.of(state.value(), state.version().substring(1));
+    for (int place = 0; place < 2; place++) {
+      double x = width - pad - (1.5 - place) * half;
+      var figure = figures.get(place);
+      svg.writeMarkup(
+          SvgSurface.escaped(figure),
+          place == 0 ? "value" : "figure",
+          x,
+          (top + floor) / 2,
+          svg.size(figure, size, 0.45 * room));
+      svg.write(labels.get(place), "label", x, floor + 0.55 * small, small, half);
+    }
+  }
+
+  private void drawRemarks(Markup svg, CardState state) {
+    double size = Math.clamp(em, shape.smallest, LARGEST_REMARK);
+    if (isFull || state.isHarmed()) {
+      drawRemark(svg, state.above(), "tag above", -0.6 * size, size);
+    }
+    var role = state.role() == GossipRole.NONE ? "" : state.role().text();
+    var below =
+        !state.below().isEmpty() ? state.below() : state.heard().isEmpty() ? role : state.heard();
+    drawRemark(svg, below, "tag below", shape.metrics.height() + 0.65 * size, size);
+  }
+
+  /// A remark shrinks to about the card's width, and then sticks out before it is shortened.
+  private void drawRemark(Markup svg, String text, String style, double y, double size) {
+    svg.write(text, style, width / 2, y, svg.size(text, size, 1.1 * width), 1.6 * width);
+  }
+
+  /// The vector and the buffer fill the bottom of a card. A disc has only a count above it.
+  private void drawBuffer(Markup svg, CardContent content) {
+    double inset = 0.3 * em;
+    double room = Math.max(5 * em, width - 2 * inset);
+    if (!shape.hasBuffer) {
+      svg.write(content.bufferedText(), "vector", width / 2, -0.6 * em, em, room);
+      return;
+    }
+    int lines = shape.metrics.bufferLines();
+    double step = (shape.metrics.bufferHeight() - inset) / (lines + 1);
+    double top = height - inset / 2;
+    var vector = content.rows(Kind.DELIVERED).getFirst().cells().getFirst().figure();
+    svg.write(vector, "vector", width / 2, top + step / 2, em, room);
+    svg.rectangle("tray", new Box(inset, top + step, width - 2 * inset, lines * step), inset);
+    var operations = content.rows(Kind.BUFFERED).stream().limit(lines).toList();
+    int hidden = content.buffered() - lines;
+    int free = lines - operations.size();
+    double y = top + 1.5 * step;
+    for (var operation : operations) {
+      var cell = operation.cells().getFirst();
+      boolean isCount = hidden > 0 && operation.equals(operations.getLast());
+      var rest = isCount ? STATE.get("buffer.more", hidden) : cell.figure();
+      var whole = operation.label() + " " + rest;
+      var parts =
+          free > 0 && !svg.fits(whole, room) ? List.of(operation.label(), rest) : List.of(whole);
+      free -= parts.size() - 1;
+      for (var part : parts) {
+        double middle = y;
+        svg.group(
+            "operation", cell.colour(), it -> it.write(part, "", width / 2, middle, em, room));
+        y += step;
+      }
+    }
+    var remarks = content.rows(Kind.TEXT);
+    if (free > 0 && !remarks.isEmpty()) {
+      svg.write(remarks.getLast().label(), "label", width / 2, y + (free - 1) * step / 2, em, room);
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package hearsay.ui.export.page;
+
+import hearsay.ui.graph.model.CardContent;
+import hearsay.ui.graph.model.GossipRole;
+
+/// What a page's card shows at one time, apart from its name. A text is empty if it is not shown.
+///
+/// @param disc what stands for the value on a disc
+/// @param above the badge
+/// @param below the outcome of a request, or the node's status
+/// @param heard the round in which the node heard a rumour
+/// @param isOpened whether the card is the node's memory, on the *Inside* stage
+/// @param emptied what an opened card says instead of its state
+record CardState(
+    String value,
+    String disc,
+    String version,
+    CardContent content,
+    String above,
+    String below,
+    String heard,
+    GossipRole role,
+    boolean isDown,
+    boolean isHarmed,
+    boolean isOpened,
+    String emptied) {}
