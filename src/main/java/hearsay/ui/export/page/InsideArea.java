@@ -1,70 +1,56 @@
 package hearsay.ui.export.page;
 
-import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.inside.Band;
+import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.layout.Arrangement;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.graph.link.LinkRouter;
-import hearsay.ui.graph.model.Bends;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
-import java.util.ArrayList;
+import hearsay.ui.graph.model.OpenedForm;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// A shape of the *Inside* stage on a page, in pixels. The cards' area starts at the origin, so the
 /// band lies above it.
 ///
-/// A slide has the window's layout. On a phone, that layout's text would be too small, so the cards
-/// have a fixed size and the stage is as high as they need.
-record InsideArea(Band band) {
+/// A slide has the window's layout. A phone has one row of compact cards, in an area that is low
+/// enough for a question to fit below it, so that the picture is the same in every press.
+record InsideArea(Band band, boolean isPhone) {
   static final int MAX_OPENED = 5;
 
   private static final Box SLIDE = new Box(0, 0, 1080, 400);
 
-  /// At this width and font size, no text of a panel is smaller than 9 pixels.
-  private static final double PHONE_WIDTH = 350;
+  /// What a screen of 390 × 664 pixels has left beside a question or an answer: usually, and if
+  /// that is long.
+  static final Box PHONE = new Box(0, 0, 374, 346);
 
-  private static final double EM = 13.5;
-  private static final double PANEL_HEIGHT = 76;
+  static final Box LOW_PHONE = new Box(0, 0, 374, 304);
+
+  // The rest of a phone's layout.
+  private static final double SMALLEST_FONT = PageCards.SMALLEST_ON_PHONE;
+  private static final double EM = 12;
+  private static final double BYTES_HEIGHT = 60;
+  private static final double SERVER_HEIGHT = 37;
+  private static final double FACE_HEIGHT = 60;
+  private static final double MAX_CARD_WIDTH = 170;
   private static final double GAP = 4;
 
-  /// A page's card has no buttons, so its face is lower than the window's.
-  private static final CardMetrics CARD =
-      new CardMetrics(CardSize.FULL, EM, CardFit.DENSE, 162, 62).opened();
+  /// The room below a card for a remark, such as "crashed".
+  private static final double REMARK_HEIGHT = 15;
 
-  /// The room for messages between two rows, and for a newcomer's call above the first.
-  private static final double ROW_GAP = 72;
-
-  private static final double CALL_HEIGHT = 62;
-  private static final double REMARK_HEIGHT = 20;
-
-  /// The last row's cards are too close for a message, so their link hangs below them.
-  private static final double BOTTOM_HEIGHT = 40;
-
-  private static final double HANG = 22;
-  private static final int LEGS = 12;
-
-  /// The indexes of the cards in each row, by their number. The newest is nearest to the server.
-  private static final List<List<List<Integer>>> ROWS =
-      List.of(
-          List.of(List.of()),
-          List.of(List.of(0)),
-          List.of(List.of(0), List.of(1)),
-          List.of(List.of(0), List.of(1, 2)),
-          List.of(List.of(0, 3), List.of(1, 2)),
-          List.of(List.of(4), List.of(0, 3), List.of(1, 2)));
+  /// The share of the room above the cards that links leave free, for the mark on a cut one.
+  private static final double MARK_SHARE = 0.1;
 
   static InsideArea slide(boolean hasServer) {
     var band = Band.of(SLIDE, hasServer, PageGraph.TEXT.notes());
@@ -73,77 +59,62 @@ record InsideArea(Band band) {
         new Band(
             band.bytes().moved(0, up),
             band.server().moved(0, up),
-            band.rest().moved(0, -band.rest().y())));
+            band.rest().moved(0, -band.rest().y())),
+        /* isPhone= */ false);
   }
 
-  /// @param nodes the most nodes that exist at one time
-  static InsideArea phone(boolean hasServer, int nodes) {
-    var panel = new Box(1, -PANEL_HEIGHT, PHONE_WIDTH - 2, PANEL_HEIGHT);
-    int rows = ROWS.get(Math.min(nodes, MAX_OPENED)).size();
-    double height =
-        (hasServer ? CALL_HEIGHT : REMARK_HEIGHT)
-            + rows * (CARD.height() + ROW_GAP)
-            - ROW_GAP
-            + BOTTOM_HEIGHT;
-    return new InsideArea(
-        new Band(
-            hasServer ? panel.moved(0, -PANEL_HEIGHT - GAP) : panel,
-            hasServer ? panel : new Box(0, 0, 0, 0),
-            new Box(0, 0, PHONE_WIDTH, height)));
+  static InsideArea phone(Box stage, boolean hasServer) {
+    double width = stage.width() - 2;
+    var server = hasServer ? new Box(1, -SERVER_HEIGHT, width, SERVER_HEIGHT) : new Box(0, 0, 0, 0);
+    var bytes = new Box(1, (hasServer ? server.y() - GAP : 0) - BYTES_HEIGHT, width, BYTES_HEIGHT);
+    var rest = new Box(0, 0, stage.width(), stage.height() + bytes.y());
+    return new InsideArea(new Band(bytes, server, rest), /* isPhone= */ true);
   }
 
   Box cards() {
     return band.rest();
   }
 
-  /// Lays out the nodes of a moment, which are opened unless there are too many.
+  /// Returns the drawing of a panel in a box of this area.
+  Consumer<Surface> drawing(Panel panel, Box box) {
+    return surface -> panel.paint(surface, box, PagePictures.PALETTE, isPhone ? SMALLEST_FONT : 0);
+  }
+
+  /// The font size of the label on a newcomer's call.
+  double callEm() {
+    return isPhone ? SMALLEST_FONT : PageGraph.TEXT.notes();
+  }
+
+  /// Lays out the nodes of a moment, which are opened unless there are too many. On a phone, a cart
+  /// or a buffer needs its whole card.
   CardPlan plan(Collection<String> names, ClusterSnapshot now) {
+    if (isPhone && names.size() <= MAX_OPENED && CardForm.of(now).isPlainCounter()) {
+      return row(NodeNames.sorted(names));
+    }
     double width = cards().width();
     double height = cards().height();
-    if (width == PHONE_WIDTH && names.size() <= MAX_OPENED && CardForm.of(now).isPlainCounter()) {
-      return stacked(NodeNames.sorted(names));
-    }
-    var usual = ClusterLayout.plan(width, height, names, now, Map.of(), PageGraph.TEXT, true);
+    var usual = ClusterLayout.plan(width, height, names, now, Map.of(), PageGraph.TEXT, !isPhone);
     return Arrangement.of(now, usual, 0).apply(usual, width, height, now, Map.of(), PageGraph.TEXT);
   }
 
   /// Returns a plan of this area with the shapes of its links.
   CardPlan routed(CardPlan plan, ClusterSnapshot now, LinkRouter router) {
-    var routed = router.route(plan, now, cards());
-    var names = List.copyOf(plan.boxes().keySet());
-    if (!plan.metrics().equals(CARD) || names.size() < 3) {
-      return routed;
-    }
-    var pair = new Link(names.get(1), names.get(2)).undirected();
-    var from = plan.box(pair.from());
-    var to = plan.box(pair.to());
-    double reach = (from.center().x() - to.center().x()) / 4;
-    var points = new ArrayList<>(List.of(from.center()));
-    for (int leg = 0; leg <= LEGS; leg++) {
-      double angle = Math.PI * leg / LEGS;
-      points.add(
-          new Point(
-              PHONE_WIDTH / 2 + reach * Math.cos(angle),
-              from.bottom() + 2 + HANG * Math.sin(angle)));
-    }
-    points.add(to.center());
-    var shapes = new HashMap<>(routed.bends().shapes());
-    shapes.put(pair, Bends.shape(from, Route.through(points), to));
-    return plan.with(new Bends(shapes));
+    double above = plan.boxes().values().stream().mapToDouble(Box::y).min().orElse(0);
+    double top = isPhone ? MARK_SHARE * above : 0;
+    return router.route(plan, now, new Box(0, top, cards().width(), cards().height() - top));
   }
 
-  private CardPlan stacked(List<String> names) {
+  /// The links become arcs in the room above the row.
+  private CardPlan row(List<String> names) {
+    double column = cards().width() / Math.max(1, names.size());
+    double width = Math.min(MAX_CARD_WIDTH, Math.floor(column - GAP));
+    double height = FACE_HEIGHT + OpenedForm.TALL.heightEms() * EM;
+    var card = new CardMetrics(CardSize.FULL, EM, CardFit.DENSE, width, height, true);
+    double y = cards().bottom() - REMARK_HEIGHT - height;
     var boxes = new LinkedHashMap<String, Box>();
-    names.forEach(name -> boxes.put(name, cards())); // fixes the order
-    double y = cards().bottom() - BOTTOM_HEIGHT - CARD.height();
-    double spare = PHONE_WIDTH - CARD.width() - 2;
-    for (var row : ROWS.get(names.size()).reversed()) {
-      for (int index : row) {
-        double x = 1 + (row.size() == 1 ? spare / 2 : row.indexOf(index) * spare);
-        boxes.put(names.get(index), new Box(x, y, CARD.width(), CARD.height()));
-      }
-      y -= CARD.height() + ROW_GAP;
+    for (var name : names) {
+      boxes.put(name, new Box((boxes.size() + 0.5) * column - width / 2, y, width, height));
     }
-    return new CardPlan(CARD, boxes);
+    return new CardPlan(card, boxes);
   }
 }

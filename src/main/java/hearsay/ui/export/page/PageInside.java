@@ -39,8 +39,6 @@ final class PageInside {
   /// For how long each replay of a log that is under way has been shown.
   private final Map<String, Long> replayNanos = new HashMap<>();
 
-  private int mostNodes;
-
   /// Whether a node joins or the server stops. Only then does a phone spare the room for its list.
   private boolean isServerInvolved;
 
@@ -96,7 +94,6 @@ final class PageInside {
         || !last.now.awaitingPeers().equals(now.awaitingPeers())) {
       moments.put(millis, new Moment(panels, now));
     }
-    mostNodes = Math.max(mostNodes, now.nodes().size());
     isServerInvolved |= now.isDiscoveryDown() || !now.awaitingPeers().isEmpty();
   }
 
@@ -104,14 +101,16 @@ final class PageInside {
     return moments.isEmpty() ? 0 : moments.lastKey();
   }
 
-  /// Returns the shapes for a slide and for a phone, or none if the stage is never shown.
+  /// Returns the shapes for a slide, a phone and a low phone, or none if the stage is never shown.
   List<InsideArea> areas() {
     boolean hasServer = moments.values().stream().anyMatch(it -> it.panels.server.isPresent());
+    boolean isListed = hasServer && isServerInvolved;
     return moments.isEmpty()
         ? List.of()
         : List.of(
             InsideArea.slide(hasServer),
-            InsideArea.phone(hasServer && isServerInvolved, mostNodes));
+            InsideArea.phone(InsideArea.PHONE, isListed),
+            InsideArea.phone(InsideArea.LOW_PHONE, isListed));
   }
 
   /// Adds the tracks of the panels' pictures to a layout. A card's picture starts at the origin, so
@@ -131,18 +130,20 @@ final class PageInside {
     for (long millis : times) {
       var moment = Objects.requireNonNull(moments.floorEntry(millis)).getValue();
       var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
-      tops.getFirst().set(millis, pictures.add(moment.panels.bytes, band.bytes()));
+      tops.getFirst().set(millis, pictures.add(area.drawing(moment.panels.bytes, band.bytes())));
       var list = moment.panels.server.filter(_ -> band.server().width() > 0);
-      list.ifPresent(it -> tops.getLast().set(millis, pictures.add(it, band.server())));
+      list.ifPresent(
+          it -> tops.getLast().set(millis, pictures.add(area.drawing(it, band.server()))));
       var lines =
           list.isEmpty()
               ? Registrations.NONE
-              : Registrations.of(moment.now, plan::find, band.server(), PageGraph.TEXT.notes());
+              : Registrations.of(moment.now, plan::find, band.server(), area.callEm());
       calls.set(millis, pictures.add(surface -> lines.paint(surface, PagePictures.PALETTE)));
       var box = new Box(0, 0, plan.metrics().width(), plan.metrics().openedHeight());
       if (plan.metrics().isOpened()) {
         moment.panels.nodes.forEach(
-            (node, panel) -> parts.get(nodes.indexOf(node)).set(millis, pictures.add(panel, box)));
+            (node, panel) ->
+                parts.get(nodes.indexOf(node)).set(millis, pictures.add(area.drawing(panel, box))));
       }
     }
     layout

@@ -4,8 +4,8 @@ import hearsay.base.text.Texts;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
-import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.FittedText;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.style.AddressText;
 import java.util.List;
@@ -18,10 +18,13 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
   /// The most entries that are drawn. The newest nodes are last, so the first ones give way.
   private static final int MAX_DRAWN = 7;
 
+  private static final int MAX_DRAWN_IN_LINE = 5;
+
   // The least size of the panel, in em.
   private static final double WIDTH = 17;
   private static final double HEIGHT = 6.2;
   private static final double PADDING = 0.6;
+  private static final double LOW_PADDING = 0.3;
   private static final double MAX_COLUMN = 6.5;
 
   ServerPanel {
@@ -58,24 +61,27 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
   }
 
   @Override
-  public void paint(Surface surface, Box box, Palette palette) {
+  public void paint(Surface surface, Box box, Palette palette, double smallest) {
     double em = Math.min(box.width() / WIDTH, box.height() / HEIGHT);
-    surface.named(this::text, () -> new Drawing(surface, palette, em).paint(this, box));
+    var drawing = new Drawing(surface, palette, Math.max(em, smallest), smallest, em < smallest);
+    surface.named(this::text, () -> drawing.paint(this, box));
   }
 
-  private record Drawing(Surface surface, Palette palette, double em) {
+  /// @param isLow whether the entries have a single line
+  private record Drawing(
+      Surface surface, Palette palette, double em, double smallest, boolean isLow) {
     void paint(ServerPanel panel, Box box) {
       var server = panel.server();
       boolean isUp = server.isAnswering();
       box(box, 0.45 * em, 0, isUp ? palette.surface() : palette.background());
       box(box, 0.45 * em, 1, isUp ? palette.line() : palette.cut());
-      var inner = box.grown(-PADDING * em);
+      var inner = box.grown(-(isLow ? LOW_PADDING : PADDING) * em);
       var body = new Box(inner.x(), inner.y() + 1.5 * em, inner.width(), inner.height() - 1.5 * em);
       heading(
           server, panel.entries().stream().anyMatch(it -> it.ageSeconds() != Entry.UNKNOWN), inner);
       if (!isUp) {
         var why = server.isStopped() ? server.state().text() : server.registeredText();
-        middle(why, body, 1.6, palette.cutText());
+        middle(why, body, isLow ? 1.2 : 1.6, palette.cutText());
       } else if (panel.entries().isEmpty()) {
         middle(server.registeredText(), body, 1.2, palette.muted());
       } else {
@@ -87,18 +93,16 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
       double y = inner.y() + 0.85 * em;
       var title = TEXTS.get("server") + " " + AddressText.withoutLoopback(server.address());
       var unit = hasAges ? TEXTS.get("server.heartbeat") : "";
-      double size = TextWidth.fittingSize(title, em, 0.64 * inner.width());
-      surface.text(title, inner.x(), y, Anchor.START, size, true, palette.ink());
-      if (hasAges) {
-        size = TextWidth.fittingSize(unit, 0.8 * em, 0.36 * inner.width());
-        surface.text(unit, inner.right(), y, Anchor.END, size, false, palette.muted());
-      }
+      FittedText.of(title, em, 0.64 * inner.width(), smallest)
+          .draw(surface, inner.x(), y, Anchor.START, true, palette.ink());
+      FittedText.of(unit, 0.8 * em, 0.36 * inner.width(), smallest)
+          .draw(surface, inner.right(), y, Anchor.END, false, palette.muted());
     }
 
     private void entries(List<Entry> entries, Box body) {
-      int columns = Math.min(entries.size(), MAX_DRAWN);
-      int hidden = entries.size() > MAX_DRAWN ? entries.size() - MAX_DRAWN + 1 : 0;
-      double width = Math.min(body.width() / columns, MAX_COLUMN * em);
+      int columns = Math.min(entries.size(), isLow ? MAX_DRAWN_IN_LINE : MAX_DRAWN);
+      int hidden = entries.size() > columns ? entries.size() - columns + 1 : 0;
+      double width = Math.min(body.width() / columns, (isLow ? 2 : 1) * MAX_COLUMN * em);
       for (int i = 0; i < columns; i++) {
         var column = new Box(body.x() + i * width, body.y(), width - 0.35 * em, body.height());
         if (i == 0 && hidden > 0) {
@@ -109,14 +113,24 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
       }
     }
 
-    /// Draws the name, the port, the age, and a bar of the time left.
+    /// Draws the name, the port, the age, and a bar of the time left. A line has the name and the
+    /// age.
     private void entry(Entry entry, Box column) {
-      var chip = new Box(column.x(), column.y(), column.width(), 1.2 * em);
+      double named = FittedText.of(entry.name(), em, column.width() - em, smallest).width();
+      var chip =
+          new Box(column.x(), column.y(), isLow ? named + 0.5 * em : column.width(), 1.2 * em);
       box(chip, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
       middle(entry.name(), chip, 0.95, palette.onNode());
+      int ink = entry.isLate() ? palette.cutText() : palette.ink();
+      if (isLow) {
+        double x = chip.right() + 0.25 * em;
+        FittedText.of(entry.age(), em, column.right() - x, smallest)
+            .draw(surface, x, chip.center().y() + 0.36 * em, Anchor.START, entry.isLate(), ink);
+        return;
+      }
       middle(entry.port(), below(chip, 0.95), 0.75, palette.muted());
       var age = below(below(chip, 0.95), 1.05);
-      middle(entry.age(), age, 0.85, entry.isLate() ? palette.cutText() : palette.ink());
+      middle(entry.age(), age, 0.85, ink);
       if (entry.ageSeconds() != Entry.UNKNOWN) {
         var bar = below(age, 0.25);
         double left = 1 - (double) entry.ageSeconds() / entry.lifetimeSeconds();
@@ -133,9 +147,9 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
     }
 
     private void middle(String text, Box box, double ems, int argb) {
-      double size = TextWidth.fittingSize(text, ems * em, box.width());
+      var line = FittedText.of(text, ems * em, box.width(), smallest);
       var at = box.center();
-      surface.text(text, at.x(), at.y() + 0.36 * size, Anchor.MIDDLE, size, true, argb);
+      line.draw(surface, at.x(), at.y() + 0.36 * line.size(), Anchor.MIDDLE, true, argb);
     }
 
     private void box(Box box, double radius, double thickness, int argb) {

@@ -29,8 +29,9 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
   private static final int MAX_SPOKEN_FIELDS = 16;
 
   @Override
-  public void paint(Surface surface, Box box, Palette palette) {
-    var em = Math.rint(Math.min(TITLE_OF_HEIGHT * box.height(), TITLE_OF_WIDTH * box.width()));
+  public void paint(Surface surface, Box box, Palette palette, double smallest) {
+    var fitting = Math.min(TITLE_OF_HEIGHT * box.height(), TITLE_OF_WIDTH * box.width());
+    var em = Math.max(smallest, Math.rint(fitting));
     if (em < MIN_EM) {
       return;
     }
@@ -40,34 +41,32 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
     var left = box.x() + 0.7 * em;
     var width = box.width() - 1.4 * em;
     if (bytes == null) {
-      var size = TextWidth.fittingSize(title, 0.9 * em, width);
-      surface.text(title, at.x(), at.y() + size / 3, Anchor.MIDDLE, size, false, palette.muted());
+      var hint = FittedText.of(title, 0.9 * em, width, smallest);
+      hint.draw(surface, at.x(), at.y() + hint.size() / 3, Anchor.MIDDLE, false, palette.muted());
       return;
     }
-    var size = TextWidth.fittingSize(title, em, 0.68 * width);
+    var name = FittedText.of(title, em, 0.68 * width, smallest);
     var baseline = box.y() + 1.3 * em;
-    surface.text(title, left, baseline, Anchor.START, size, true, palette.ink());
-    var used = TextWidth.of(title, size) + em / 2;
-    paintSender(surface, bytes, new Box(left + used, box.y(), width - used, 1.3 * em), em, palette);
+    name.draw(surface, left, baseline, Anchor.START, true, palette.ink());
+    sender(bytes, width - name.width() - em / 2, em, smallest)
+        .draw(surface, left + width, baseline, Anchor.END, false, palette.muted());
     var top = baseline + 0.45 * em;
     var row = new Box(left, top, width, box.bottom() - 0.1 * em - top);
-    BytesRow.fitting(bytes.message(), row).paint(surface, row, palette);
+    BytesRow.fitting(bytes.message(), row, smallest).paint(surface, row, palette);
   }
 
-  /// Ends at the lower right corner of `room`. The digits are left out where they do not fit.
-  private static void paintSender(
-      Surface surface, MessageBytes bytes, Box room, double em, Palette palette) {
+  /// The digits are left out where they do not fit.
+  private static FittedText sender(MessageBytes bytes, double width, double em, double smallest) {
     var length = MessageBytes.length(bytes.sender());
     var hex = MessageBytes.hex(bytes.sender());
     var words = BYTES.get("sender", length);
-    var size = Math.rint(0.8 * em);
-    if (TextWidth.of(words + ": " + hex, size) > room.width()) {
+    var size = Math.max(smallest, Math.rint(0.8 * em));
+    if (TextWidth.of(words + ": " + hex, size) > width) {
       words = BYTES.get("sender.short", length);
     }
-    var fitting = TextWidth.fittingSize(words + ": " + hex, size, room.width());
-    var text = fitting >= 0.55 * em ? words + ": " + hex : words;
-    size = TextWidth.fittingSize(text, size, room.width());
-    surface.text(text, room.right(), room.bottom(), Anchor.END, size, false, palette.muted());
+    var fitting = TextWidth.fittingSize(words + ": " + hex, size, width);
+    var text = fitting >= Math.max(smallest, 0.55 * em) ? words + ": " + hex : words;
+    return FittedText.of(text, size, width, smallest);
   }
 
   @Override

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// The fields of a message in one row, each above its caption. Bytes that teach little or have no
 /// room are folded into a count, so the row always accounts for every byte. Constants are in ems of
 /// the digits.
-record BytesRow(List<Block> blocks) {
+///
+/// @param least the least font size of captions and counts
+record BytesRow(List<Block> blocks, double least) {
   private static final Texts BYTES = Texts.of(BytesRow.class, "bytes");
   private static final double BYTE = 1.75;
   private static final double GAP = 0.35;
@@ -46,33 +48,37 @@ record BytesRow(List<Block> blocks) {
       return new Cell(text, false, true);
     }
 
-    double width() {
-      return isByte ? BYTE : TextWidth.of(text, COUNT) + 2 * PADDING;
+    double width(double least) {
+      return isByte ? BYTE : TextWidth.of(text, Math.max(least, COUNT)) + 2 * PADDING;
     }
   }
 
   /// @param field null for folded fields
   record Block(@Nullable ByteField field, List<Cell> cells, String caption) {
-    double cellsWidth() {
-      return cells.stream().mapToDouble(Cell::width).sum() + 2 * PADDING;
+    double cellsWidth(double least) {
+      return cells.stream().mapToDouble(it -> it.width(least)).sum() + 2 * PADDING;
     }
 
-    double width() {
-      return Math.max(cellsWidth(), TextWidth.of(caption, CAPTION));
+    double width(double least) {
+      return Math.max(cellsWidth(least), TextWidth.of(caption, Math.max(least, CAPTION)));
     }
   }
 
   /// Returns the row that says most while it is still legible in `box`.
-  static BytesRow fitting(List<ByteField> fields, Box box) {
-    var legible = Math.min(LEGIBLE_SHARE * box.height() / HEIGHT, box.width() / LEGIBLE_WIDTH_EMS);
-    var row = of(fields, MAX_FIELDS, false);
+  ///
+  /// @param smallest the least font size, in pixels
+  static BytesRow fitting(List<ByteField> fields, Box box, double smallest) {
+    var usual = Math.min(LEGIBLE_SHARE * box.height() / HEIGHT, box.width() / LEGIBLE_WIDTH_EMS);
+    var legible = Math.max(smallest, usual);
+    var least = smallest / Math.max(1, legible);
+    var row = new BytesRow(blocks(fields, MAX_FIELDS, false), least);
     for (int shown = MAX_FIELDS; shown > 0 && row.width() * legible > box.width(); shown--) {
-      row = of(fields, shown, true);
+      row = new BytesRow(blocks(fields, shown, true), least);
     }
     return row;
   }
 
-  private static BytesRow of(List<ByteField> fields, int most, boolean isShort) {
+  private static List<Block> blocks(List<ByteField> fields, int most, boolean isShort) {
     var blocks = new ArrayList<Block>();
     int shown = 0;
     int foldedFrom = 0;
@@ -91,7 +97,7 @@ record BytesRow(List<Block> blocks) {
       }
     }
     fold(fields.subList(foldedFrom, fields.size()), blocks);
-    return new BytesRow(blocks);
+    return blocks;
   }
 
   private static void fold(List<ByteField> fields, List<Block> blocks) {
@@ -123,44 +129,47 @@ record BytesRow(List<Block> blocks) {
   }
 
   private double width() {
-    return blocks.stream().mapToDouble(it -> it.width() + GAP).sum() - GAP;
+    return blocks.stream().mapToDouble(it -> it.width(least) + GAP).sum() - GAP;
   }
 
   void paint(Surface surface, Box box, Palette palette) {
-    var em = Math.max(1, Math.floor(Math.min(box.height() / HEIGHT, box.width() / width())));
-    var top = box.center().y() - HEIGHT * em / 2;
+    var height = HEIGHT + 1.5 * Math.max(0, least - CAPTION);
+    var em = Math.max(1, Math.floor(Math.min(box.height() / height, box.width() / width())));
+    var top = box.center().y() - height * em / 2;
     var x = box.x();
     for (var block : blocks) {
-      paint(surface, block, new Box(x, top, block.width() * em, BLOCK_HEIGHT * em), em, palette);
-      x += (block.width() + GAP) * em;
+      paint(
+          surface, block, new Box(x, top, block.width(least) * em, BLOCK_HEIGHT * em), em, palette);
+      x += (block.width(least) + GAP) * em;
     }
   }
 
-  private static void paint(Surface surface, Block block, Box box, double em, Palette palette) {
+  private void paint(Surface surface, Block block, Box box, double em, Palette palette) {
     var field = block.field();
     var colour = field == null ? palette.muted() : FieldColour.of(field).argb().applyAsInt(palette);
     var centre = box.center();
     var fill = field == null ? palette.diagramPartition() : colour;
     surface.box(centre.x(), centre.y(), box.width() / 2, box.height() / 2, 0.22 * em, 0, fill);
-    var x = centre.x() - (block.cellsWidth() / 2 - PADDING) * em;
+    var x = centre.x() - (block.cellsWidth(least) / 2 - PADDING) * em;
     for (var cell : block.cells()) {
-      var size = cell.isByte() ? em : Math.rint(COUNT * em);
+      var size = cell.isByte() ? em : Math.rint(Math.max(least, COUNT) * em);
       var ink = Argb.faded(palette.onNode(), !cell.isDim() ? 1 : cell.isByte() ? 0.55 : 0.8);
       surface.text(
           cell.text(),
-          x + cell.width() * em / 2,
+          x + cell.width(least) * em / 2,
           centre.y() + 0.36 * size,
           Surface.Anchor.MIDDLE,
           size,
           !cell.isDim(),
           field == null ? colour : ink);
-      x += cell.width() * em;
+      x += cell.width(least) * em;
     }
     if (field != null) {
-      var size = Math.rint(CAPTION * em);
+      var size = Math.rint(Math.max(least, CAPTION) * em);
       var baseline = box.bottom() + 1.2 * size;
+      var isBold = least <= CAPTION; // enlarged bold captions would touch
       surface.text(
-          block.caption(), centre.x(), baseline, Surface.Anchor.MIDDLE, size, true, colour);
+          block.caption(), centre.x(), baseline, Surface.Anchor.MIDDLE, size, isBold, colour);
     }
   }
 }

@@ -9,6 +9,7 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.NodeDisk.Cell;
 import hearsay.ui.graph.inside.NodeDisk.Part;
 import hearsay.ui.graph.inside.NodeDisk.Tone;
+import java.util.List;
 
 /// Draws the row of a [NodeDisk]: the number of older records, the latest that fit, and the note.
 ///
@@ -25,13 +26,32 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
 
   void paint() {
     double x = cells();
-    double y = HEIGHT / 2 + 0.05 - 0.5 * (disk.note().size() - 1);
     boolean isWarning = disk.tone() == Tone.WARNING && disk.cells().isEmpty();
-    double widest = TextWidth.of(String.join("\n", disk.note()), 1);
-    for (var line : disk.note()) {
-      double end = x + (right - x) * TextWidth.of(line, 1) / widest; // all lines shrink alike
-      canvas.text(line, x, y++, end, isWarning, isWarning ? palette.cutText() : palette.muted());
+    var note = note(right - x, isWarning);
+    double y = HEIGHT / 2 + 0.05 - 0.5 * (note.size() - 1);
+    double widest = TextWidth.of(String.join("\n", note), 1);
+    boolean mayShrink = canvas.smallest() == 0; // then all lines shrink alike
+    for (var line : note) {
+      double end = mayShrink ? x + (right - x) * TextWidth.of(line, 1) / widest : right;
+      int colour = isWarning ? palette.cutText() : palette.muted();
+      canvas.text(line, x, y++, end, isWarning && mayShrink, colour);
     }
+  }
+
+  /// Half a note could say the opposite, so one that is too wide is left out. Only the first line
+  /// of a warning stands alone, and is broken in two.
+  private List<String> note(double width, boolean isWarning) {
+    if (disk.note().stream().allMatch(line -> canvas.fits(line, width))) {
+      return disk.note();
+    } else if (!isWarning) {
+      return List.of();
+    }
+    var line = disk.note().getFirst();
+    int at = line.length();
+    while (at > 0 && !canvas.fits(line.substring(0, at), width)) {
+      at = Math.max(0, line.lastIndexOf(' ', at - 1));
+    }
+    return List.of(line.substring(0, at), line.substring(at).strip());
   }
 
   /// Returns where the cells end.
@@ -68,20 +88,20 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
     return first;
   }
 
-  private static double countWidth(long older) {
-    return older == 0 ? 0 : TextWidth.of(older + "…", FONT) + 0.3 + GAP;
+  private double countWidth(long older) {
+    return older == 0 ? 0 : canvas.width(older + "…", FONT) + 0.3 + GAP;
   }
 
-  private static double width(Cell cell) {
-    double name = TextWidth.of(NODE.get("snapshot"), SNAPSHOT_FONT);
+  private double width(Cell cell) {
+    double name = canvas.width(NODE.get("snapshot"), SNAPSHOT_FONT);
     return cell.isSnapshot()
-        ? Math.max(name, TextWidth.of(whole(cell), 1)) + 0.3
-        : cell.parts().stream().mapToDouble(LogPainter::width).sum();
+        ? Math.max(name, canvas.width(whole(cell), 1)) + 0.3
+        : cell.parts().stream().mapToDouble(this::width).sum();
   }
 
-  private static double width(Part part) {
-    double figure = TextWidth.of(part.figure(), FIGURE_FONT);
-    return Math.max(1.4, Math.max(figure, TextWidth.of(part.label(), LABEL_FONT))) + 0.3;
+  private double width(Part part) {
+    double figure = canvas.width(part.figure(), FIGURE_FONT);
+    return Math.max(1.4, Math.max(figure, canvas.width(part.label(), LABEL_FONT))) + 0.3;
   }
 
   private static String whole(Cell snapshot) {

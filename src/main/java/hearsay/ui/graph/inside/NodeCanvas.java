@@ -7,12 +7,24 @@ import hearsay.ui.graph.geometry.Box;
 
 /// Draws the boxes and texts of an opened card. Lengths are in em from a corner at (`left`, `top`)
 /// pixels, and a text's y is that of its middle.
-record NodeCanvas(Surface surface, double left, double top, double em) {
+///
+/// @param smallest the least font size, in pixels
+record NodeCanvas(Surface surface, double left, double top, double em, double smallest) {
   static final double FONT = 0.82;
 
   /// Returns a canvas whose corner is at a point of this one, and whose em is `scale` times larger.
   NodeCanvas at(double x, double y, double scale) {
-    return new NodeCanvas(surface, left + x * em, top + y * em, scale * em);
+    return new NodeCanvas(surface, left + x * em, top + y * em, scale * em, smallest);
+  }
+
+  /// Returns the width that a text would like to have.
+  double width(String text, double font) {
+    return TextWidth.of(text, Math.max(font, smallest / Math.max(1, em)));
+  }
+
+  /// Whether [#text] would draw all of a text in a place of this width.
+  boolean fits(String text, double width) {
+    return smallest == 0 || text.isEmpty() || TextWidth.of(text, smallest) <= width * em;
   }
 
   void fill(Box shape, double radius, int colour) {
@@ -48,21 +60,19 @@ record NodeCanvas(Surface surface, double left, double top, double em) {
 
   /// Draws a text that shrinks to end before `end`, and returns where it ends.
   double text(String text, double x, double y, double end, boolean isBold, int colour) {
-    double size = TextWidth.fittingSize(text, FONT * em, (end - x) * em);
-    draw(text, x, y, Anchor.START, size, isBold, colour);
-    return x + TextWidth.of(text, size) / em;
+    var line = FittedText.of(text, FONT * em, (end - x) * em, smallest);
+    draw(line, x, y, Anchor.START, isBold, colour);
+    return x + line.width() / em;
   }
 
   void centred(String text, Box in, double y, double font, boolean isBold, int colour) {
-    double size = TextWidth.fittingSize(text, font * em, in.width() * em);
-    draw(text, in.center().x(), y, Anchor.MIDDLE, size, isBold, colour);
+    var line = FittedText.of(text, font * em, in.width() * em, smallest);
+    draw(line, in.center().x(), y, Anchor.MIDDLE, isBold, colour);
   }
 
   private void draw(
-      String text, double x, double y, Anchor anchor, double size, boolean isBold, int colour) {
-    if (!text.isEmpty()) {
-      double baseline = Math.rint(top + y * em + 0.36 * size);
-      surface.text(text, left + x * em, baseline, anchor, size, isBold, colour);
-    }
+      FittedText line, double x, double y, Anchor anchor, boolean isBold, int colour) {
+    double baseline = Math.rint(top + y * em + 0.36 * line.size());
+    line.draw(surface, left + x * em, baseline, anchor, isBold, colour);
   }
 }

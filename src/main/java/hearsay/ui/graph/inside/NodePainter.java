@@ -5,14 +5,15 @@ import static hearsay.ui.graph.inside.NodePanel.NODE;
 
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
-import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.inside.NodeDisk.Tone;
 import hearsay.ui.graph.model.OpenedForm;
 
 /// Draws a [NodePanel] in the [OpenedForm] that suits its box. Lengths are in em.
 public final class NodePainter {
   private static final double MARGIN = 0.5;
+  private static final double COMPACT_MARGIN = 0.35;
   private static final double GAP = 0.2;
   private static final double ROW_HEIGHT = 1.15;
   private static final double PEERS_Y = 0.7;
@@ -32,6 +33,12 @@ public final class NodePainter {
   private final Box box;
   private final OpenedForm form;
   private final boolean isWide;
+  private final double smallest;
+
+  /// Whether texts may not shrink. Such a panel has no buttons, and gives their room to the texts.
+  private final boolean isCompact;
+
+  private final double margin;
   private final double em;
   private final double right;
   private final double timerY;
@@ -39,11 +46,19 @@ public final class NodePainter {
 
   /// @param box the place of the panel, in pixels
   public NodePainter(Box box) {
+    this(box, 0);
+  }
+
+  /// @param smallest the least font size, in pixels, or 0
+  NodePainter(Box box, double smallest) {
     this.box = box;
+    this.smallest = smallest;
+    isCompact = smallest > 0;
+    margin = isCompact ? COMPACT_MARGIN : MARGIN;
     form = OpenedForm.ofPanel(box.width(), box.height());
     isWide = form == OpenedForm.WIDE;
     em = box.height() / form.heightEms();
-    right = box.width() / em - MARGIN;
+    right = box.width() / em - margin;
     timerY = isWide ? PEERS_Y : PEERS_Y + ROW_HEIGHT + GAP;
     diskTop = form.heightEms() - form.diskEms() + DISK_GAP;
   }
@@ -56,7 +71,7 @@ public final class NodePainter {
   /// Returns the place that the panel of a node without a log leaves free for offering one.
   public Box logButton() {
     return isWide
-        ? button(MARGIN, diskTop + 2.1, OFFER_WIDTH - GAP)
+        ? button(margin, diskTop + 2.1, OFFER_WIDTH - GAP)
         : button(right - OFFER_WIDTH, diskTop + 0.8, OFFER_WIDTH);
   }
 
@@ -66,61 +81,83 @@ public final class NodePainter {
   }
 
   void paint(NodePanel panel, Surface surface, Palette palette) {
-    var canvas = new NodeCanvas(surface, box.x(), box.y(), em);
-    double end = peers(panel, canvas, palette);
-    timer(panel.timer(), isWide ? end + 2 * GAP : MARGIN, canvas, palette);
+    var canvas = new NodeCanvas(surface, box.x(), box.y(), em, smallest);
+    var end = peers(panel, canvas, palette);
+    timer(panel.timer(), end.y() == timerY ? end.x() + 2 * GAP : margin, canvas, palette);
     if (panel.disk() != null) {
       disk(panel.disk(), canvas, palette);
     }
   }
 
-  /// Returns where the peers end.
-  private double peers(NodePanel panel, NodeCanvas canvas, Palette palette) {
+  /// Returns where the peers end. In a compact panel, they may continue on the timer's line.
+  private Point peers(NodePanel panel, NodeCanvas canvas, Palette palette) {
     double end = isWide ? right - CRASH_WIDTH - TIMER_WIDTH : right;
+    double y = PEERS_Y;
     if (panel.peers().isEmpty()) {
-      return canvas.text(panel.peersNote(), MARGIN, PEERS_Y, end, true, palette.ink());
+      return new Point(canvas.text(panel.peersNote(), margin, y, end, true, palette.ink()), y);
     }
-    double x = canvas.text(NODE.get("peers"), MARGIN, PEERS_Y, end, false, palette.muted());
+    var label = NODE.get("peers");
+    double chips = panel.peers().stream().mapToDouble(it -> width(it, canvas) + GAP).sum();
+    double x =
+        isCompact && !canvas.fits(label, end - margin - chips)
+            ? margin - GAP
+            : canvas.text(label, margin, y, end, false, palette.muted());
     int left = panel.peers().size() + panel.morePeers();
     for (var peer : panel.peers()) {
-      double width = TextWidth.of(peer.name(), FONT) + 0.5;
-      double rest = left > 1 ? TextWidth.of("+" + (left - 1), FONT) + GAP : 0;
+      double width = width(peer, canvas);
+      if (isCompact && y < timerY && x + GAP + width > end) {
+        x = margin - GAP;
+        y = timerY;
+      }
+      boolean isLastLine = !isCompact || y == timerY;
+      double rest = left > 1 && isLastLine ? canvas.width("+" + (left - 1), FONT) + GAP : 0;
       if (x + GAP + width + rest > end) {
         break;
       }
-      var chip = new Box(x + GAP, PEERS_Y - ROW_HEIGHT / 2, width, ROW_HEIGHT);
+      var chip = new Box(x + GAP, y - ROW_HEIGHT / 2, width, ROW_HEIGHT);
       boolean isLit = peer.isReachable();
       canvas.fill(chip, 0.3, isLit ? palette.node(peer.colour()) : palette.line());
       int colour = isLit ? palette.onNode() : palette.muted();
-      canvas.centred(peer.name(), chip, PEERS_Y, FONT, isLit, colour);
+      canvas.centred(peer.name(), chip, y, FONT, isLit, colour);
       x = chip.right();
       left--;
     }
-    return left == 0
-        ? x
-        : canvas.text("+" + left, x + GAP, PEERS_Y, end + MARGIN, false, palette.muted());
+    return new Point(
+        left == 0 ? x : canvas.text("+" + left, x + GAP, y, end + margin, false, palette.muted()),
+        y);
+  }
+
+  private static double width(NodePanel.Peer peer, NodeCanvas canvas) {
+    return canvas.width(peer.name(), FONT) + 0.5;
   }
 
   private void timer(NodeTimer timer, double x, NodeCanvas canvas, Palette palette) {
-    if (timer.text().isEmpty()) {
+    double radius = 0.52;
+    if (timer.text().isEmpty() || x + 2 * radius > right) {
       return;
     }
-    double radius = 0.52;
     int colour = timer.isRunning() ? palette.ink() : palette.muted();
     canvas.sector(x + radius, timerY, radius, 1, palette.line());
     canvas.sector(x + radius, timerY, radius, timer.left(), colour);
     canvas.sector(x + radius, timerY, 0.55 * radius, 1, palette.surface());
-    canvas.text(timer.text(), x + 2 * radius + GAP, timerY, right - CRASH_WIDTH, false, colour);
+    double start = x + 2 * radius + GAP;
+    double end = isCompact ? right : right - CRASH_WIDTH;
+    // The ring stands for the first words, such as "timer".
+    var text = timer.text();
+    while (!canvas.fits(text, end - start)) {
+      text = text.replaceFirst("^[^ ]* ?", "");
+    }
+    canvas.text(text, start, timerY, end, false, colour);
   }
 
   private void disk(NodeDisk disk, NodeCanvas canvas, Palette palette) {
-    var frame = new Box(0, diskTop, right + MARGIN, form.heightEms() - diskTop);
+    var frame = new Box(0, diskTop, right + margin, form.heightEms() - diskTop);
     boolean isLoud = disk.tone() == Tone.REPLAYING;
     canvas.fill(frame, 0.6, palette.diagramPartition());
     canvas.outline(frame, 0.6, isLoud ? 0.14 : 0.07, isLoud ? palette.ink() : palette.link());
     int colour = disk.tone() == Tone.WARNING ? palette.cutText() : palette.ink();
     boolean hasRecords = !disk.cells().isEmpty() || disk.older() > 0;
-    double x = isWide ? MARGIN + OFFER_WIDTH + GAP : MARGIN;
+    double x = isWide ? margin + OFFER_WIDTH + GAP : margin;
     if (isWide) {
       var status = disk.status().isEmpty() ? NODE.get("disk") : disk.status();
       int at =
@@ -128,12 +165,17 @@ public final class NodePainter {
               ? status.length()
               : status.contains(": ") ? status.indexOf(": ") : middleSpace(status);
       double y = diskTop + (hasRecords ? 1 : 0.8);
-      canvas.text(status.substring(0, at), MARGIN, y, x, isLoud, colour);
-      canvas.text(status.substring(at).replaceFirst("^:? ", ""), MARGIN, y + 1, x, isLoud, colour);
+      canvas.text(status.substring(0, at), margin, y, x, isLoud, colour);
+      canvas.text(status.substring(at).replaceFirst("^:? ", ""), margin, y + 1, x, isLoud, colour);
     } else {
       double y = diskTop + 0.68;
-      double after = canvas.text(NODE.get("disk"), x, y, right, false, palette.muted()) + 0.3;
-      canvas.text(disk.status(), after, y, right - (hasRecords ? 0 : OFFER_WIDTH), isLoud, colour);
+      var label = NODE.get("disk");
+      double end = hasRecords || isCompact ? right : right - OFFER_WIDTH;
+      double after =
+          canvas.fits(label + " " + disk.status(), end - x)
+              ? canvas.text(label, x, y, right, false, palette.muted()) + 0.3
+              : x;
+      canvas.text(disk.status(), after, y, end, isLoud, colour);
     }
     double scale = isWide ? CELL_SCALE : 1;
     var row = canvas.at(x, frame.bottom() - 0.27 - scale * LogPainter.HEIGHT, scale);

@@ -33,8 +33,8 @@ public record NodePanel(
   public record Peer(String name, int colour, boolean isReachable) {}
 
   @Override
-  public void paint(Surface surface, Box box, Palette palette) {
-    new NodePainter(box).paint(this, surface, palette);
+  public void paint(Surface surface, Box box, Palette palette, double smallest) {
+    new NodePainter(box, smallest).paint(this, surface, palette);
   }
 
   @Override

@@ -8,7 +8,14 @@ import hearsay.ui.graph.geometry.Box;
 /// panels look the same, so one can be part of a cache key.
 public interface Panel {
   /// Draws the panel within `box`, as large as fits.
-  void paint(Surface surface, Box box, Palette palette);
+  default void paint(Surface surface, Box box, Palette palette) {
+    paint(surface, box, palette, 0);
+  }
+
+  /// Draws the panel within `box`, and leaves out what would need too small a font.
+  ///
+  /// @param smallest the least font size, in pixels; 0 lets every text shrink to fit
+  void paint(Surface surface, Box box, Palette palette, double smallest);
 
   /// Returns what the panel shows, in words for screen readers.
   String text();

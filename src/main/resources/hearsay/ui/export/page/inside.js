@@ -1,15 +1,7 @@
-// Chooses the layout of the Inside stage.
-
-// The share of an upright slide's height up to which the Inside stage grows with its width.
-const INSIDE_SHARE = 0.62;
-
-// The layout for a phone has the same size whatever the words need. If it does not fit, it scrolls.
+// Chooses the layout of the Inside stage. A phone's layouts have no text that may shrink.
 function chooseInsideArea() {
-  const [wide, narrow] = scene.insides;
+  const [wide, phone, low] = scene.insides;
   if (!slide.matches('.tall, .short')) return wide;
-  const height = narrow.height - narrow.top,
-    wanted = Math.max(height, INSIDE_SHARE * slide.offsetHeight),
-    most = (height * graph.getBoundingClientRect().width) / narrow.width;
-  slide.style.setProperty('--inside-height', Math.min(wanted, most) + 'px');
-  return narrow;
+  const { width, height } = graph.getBoundingClientRect();
+  return height / (phone.height - phone.top) >= Math.min(1, width / phone.width) ? phone : low;
 }

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("long")
 class InsidePageTest {
@@ -23,6 +25,18 @@ class InsidePageTest {
   private static final String BYTES =
       "[...band.querySelectorAll('text')].map(it => it.textContent)"
           + ".filter(it => /^[0-9a-f]{2}$/i.test(it)).join(' ')";
+
+  /// The parts of the slide that scroll, and the panels and cards that leave the stage.
+  private static final String OVERFLOWING =
+      """
+      [...[document.documentElement, byId('main'), message]
+          .filter(it => it.scrollHeight > it.clientHeight + 1),
+        ...[band, ...graph.querySelectorAll('.card, .part')].filter(it => {
+          const inner = it.getBoundingClientRect(), outer = byId('main').getBoundingClientRect();
+          return inner.width && (inner.top < outer.top || inner.bottom > outer.bottom
+            || inner.left < outer.left || inner.right > outer.right);
+        })].map(it => it.id || it.textContent)
+      """;
 
   @TempDir private Path directory;
   private Browser browser;
@@ -163,23 +177,71 @@ class InsidePageTest {
     assertThat(browser.value(BYTES)).isNotEmpty();
   }
 
-  @Test
-  void theLectureIsLegibleOnAPhoneAndItsHandoutShowsTheLoneNewcomer() throws Exception {
-    browser.open(browser.export(Path.of("assets/lectures/inside.story")), "");
-    browser.resize(360, 640);
+  /// Visits every press on a phone, with a wrong answer to each question, and also halfway through.
+  private void assertThatEveryPressFitsAndIsLegible() throws InterruptedException {
+    browser.resize(390, 664);
+    for (var index :
+        browser.list("presses.filter(it => !it.scene.isBoardOnly).map(it => it.index)")) {
+      browser.value("goTo(%s)".formatted(index));
+      browser.value(
+          "press.kind === 'ask' && pick(questionOf(press).choices.findIndex(it => !it.isRight))");
+      assertThat(browser.textsSmallerThan(11, "#slide")).as("press " + index).isEmpty();
+      assertThat(browser.list(OVERFLOWING)).as("press " + index).isEmpty();
+      browser.value("jump((press.from + press.time) / 2)");
+      assertThat(browser.textsSmallerThan(11, "#graph")).as("during press " + index).isEmpty();
+    }
+  }
 
-    assertThat(
-            browser.list(
-                """
-                presses.filter(it => it.stage === 'inside').flatMap(it => {
-                  goTo(it.index);
-                  return [...graph.querySelectorAll('text')].filter(text => text.textContent)
-                    .map(text => [text.textContent,
-                      parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a >= 9].join());
-                })
-                """))
-        .isNotEmpty()
-        .allMatch(it -> it.endsWith("true"));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "rule versioned; nodes 1; log on\nshow inside\nn1+9999\ncrash n1\nrestart n1",
+        "rule versioned; nodes 2\nshow inside\nn1+2>m1; keep m1\ncrash n1",
+        "rule versioned; nodes 5; log on\nshow inside\nn1+1>m1; keep m1\nm1>n2",
+        "rule versioned; nodes 4; manual off\nshow inside\nn1+1\njoin\ncrash n2\njoin",
+        "nodes 3; log on\nshow inside\nn1+1>m1; n2+3>m2; m2>n1; n1>m3; keep m1 m3\ncut n1-n3",
+        "rule or-set; nodes 3\nshow inside\nn1+milk>m1; keep m1",
+        "rule operations causal; nodes 3\nshow inside\nn1+1>m1; keep m1"
+      })
+  void anyClusterFitsAPhoneWithNoTextBelowElevenPixels(String story) throws Exception {
+    browser.open(browser.export(story), "");
+
+    assertThatEveryPressFitsAndIsLegible();
+  }
+
+  @Test
+  void aPhoneShowsTheBytesPeersTimerAndLogBesideALongAnswer() throws Exception {
+    var why = " | " + "This explanation takes a few lines. ".repeat(3) + "\n";
+    var question = "ask: What is sent?\nwrong: Nothing" + why + "right: The state" + why;
+    var words = "say: " + "These words take a few lines. ".repeat(3);
+    browser.open(browser.export(SETUP + "n1+1\n" + question + "n1+1>m1; keep m1\n" + words), "");
+
+    assertThatEveryPressFitsAndIsLegible();
+
+    browser.value("goTo(presses.length - 1)");
+    assertThat(browser.value("layout.area === scene.insides[2]")).isEqualTo("true");
+    assertThat(browser.value(BYTES)).isEqualTo("02 00 00 00 02 00 00 00 00 00 00 00 02");
+    assertThat(browser.value("band.textContent")).contains("version 2", "counter 2", "sender");
+    assertThat(browser.texts(".node:nth-child(1) .part text"))
+        .contains("peers", "n2", "n3", "timer held", "snapshot", "v1", "v2");
+  }
+
+  @Test
+  void aNarrowCardNamesAllPeersAndLeavesOutANoteThatDoesNotFit() throws Exception {
+    browser.open(browser.export("rule versioned; nodes 5\nshow inside\nn1+1>m1"), "");
+
+    browser.resize(390, 664);
+
+    assertThat(browser.texts(".node:nth-child(1) .part text"))
+        .contains("n2", "n3", "n4", "n5", "no log")
+        .noneMatch(it -> it.contains("crash"));
+  }
+
+  @Test
+  void theLectureFitsAPhoneAndItsHandoutShowsTheLoneNewcomer() throws Exception {
+    browser.open(browser.export(Path.of("assets/lectures/inside.story")), "");
+
+    assertThatEveryPressFitsAndIsLegible();
     assertThat(browser.value("byId('handout').textContent")).contains("no peers yet");
   }
 }
