@@ -23,6 +23,16 @@ public final class TextWidth {
     return Math.max(1, Math.floor(Math.min(size, width / Math.max(0.01, of(text, 1)))));
   }
 
+  /// Returns as much of a text's start as fits into `width`, with an ellipsis if that is not all.
+  public static String shortened(String text, double size, double width) {
+    var shown = text;
+    for (var end = text.length(); end > 0 && of(shown, size) > width + 0.5; ) {
+      end = text.offsetByCodePoints(end, -1);
+      shown = text.substring(0, end) + "…";
+    }
+    return shown;
+  }
+
   private static double ems(char character) {
     return switch (character) {
       case ' ', ',', '.', ':' -> 0.3;

@@ -14,6 +14,7 @@ import hearsay.journal.series.QuickRun;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
+import hearsay.story.Cue;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.NodePanels;
 import hearsay.ui.graph.model.CardForm;
@@ -339,7 +340,8 @@ final class PageData {
     inside.writeTo(scene);
     var layouts = scene.putArray("layouts");
     if (!presses.stream().allMatch(PagePress::isInside)) {
-      var byArea = graph.plans(states.nodes(), session, shown);
+      boolean hasBoth = presses.stream().anyMatch(it -> it.stage() == Cue.Stage.BOTH);
+      var byArea = graph.plans(states.nodes(), session, shown, hasBoth);
       byArea.forEach((area, plans) -> layouts.add(layout(area, plans, /* isInside= */ false)));
       graphPlans.addAll(byArea.values());
     }

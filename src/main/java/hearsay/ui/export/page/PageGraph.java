@@ -7,6 +7,7 @@ import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
+import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.geometry.Box;
@@ -15,19 +16,20 @@ import hearsay.ui.graph.group.SidesPainter;
 import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.layout.Arrangement;
 import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.graph.layout.NarrowLayout;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.merge.MergePainter;
-import hearsay.ui.graph.model.CardFit;
+import hearsay.ui.graph.merge.NarrowMerge;
 import hearsay.ui.graph.model.CardForm;
-import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GraphDescription;
 import hearsay.ui.model.settings.DetailLevel;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +40,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
@@ -45,16 +48,28 @@ import tools.jackson.databind.node.ObjectNode;
 /// The places of a page's cards, and the links between them. A page cannot lay out a graph, so it
 /// gets one layout for each shape of stage and each [Arrangement].
 final class PageGraph {
-  /// A whole slide, the part beside a diagram or a chart, and a phone without and with choices, in
-  /// pixels.
-  private static final List<Box> AREAS =
-      List.of(
-          new Box(0, 0, 960, 330),
-          new Box(0, 0, 540, 400),
-          new Box(0, 0, 420, 560),
-          new Box(0, 0, 400, 400));
+  /// The stage of a narrow phone, in its pixels.
+  private static final double PHONE_WIDTH = 354;
 
-  /// The areas are smaller than a window, and are enlarged to fit.
+  private static final double WIDEST_PHONE = 480;
+
+  /// A whole slide, the part beside a diagram or a chart, and what the words and a board may leave
+  /// of an upright phone, from high to low, in pixels.
+  private static final List<Box> AREAS = areas(500, 350, 295, 230);
+
+  /// The same for a graph that shares a phone with a diagram or a chart.
+  private static final List<Box> SHARED_AREAS = areas(350, 295, 230, 160);
+
+  private static final TextSize PHONE_TEXT =
+      new TextSize(PageCards.SMALLEST_ON_PHONE, 12, new TextSize.Cards(12, 13, false));
+
+  /// The font size for which the labels of links are as large as the smallest text on a phone.
+  private static final double PHONE_LINK_EM = 13.5;
+
+  /// The most of a phone's stage that a merge table takes. A higher one is left out.
+  private static final double MERGE_SHARE = 0.5;
+
+  /// The wide areas are smaller than a window, and are enlarged to fit.
   static final TextSize TEXT = TextSize.of(DetailLevel.LECTURE, false, 0.85);
 
   /// The minimum interval between redraws for socket changes. It is multiplied by the node count.
@@ -69,10 +84,44 @@ final class PageGraph {
 
   /// What the picture behind the cards shows from some time on.
   private record Moment(ShownSides sides, Lag lag, Optional<MergeTable> merge) {
-    Box mergeRoom(Box area) {
-      var height = merge.map(table -> MergePainter.height(table, area, TEXT.notes())).orElse(0.0);
-      return new Box(0, 0, area.width(), height);
+    double mergeHeight(Box area) {
+      if (merge.isEmpty()) {
+        return 0;
+      } else if (!isPhone(area)) {
+        return MergePainter.height(merge.get(), area, TEXT.notes());
+      }
+      double height = narrow(merge.get(), area).height();
+      return height <= MERGE_SHARE * area.height() ? height : 0;
     }
+
+    void paintMerge(Surface surface, Box area) {
+      var room = new Box(0, 0, area.width(), mergeHeight(area));
+      if (room.height() > 0 && isPhone(area)) {
+        narrow(merge.orElseThrow(), area).paint(surface);
+      } else if (room.height() > 0) {
+        new MergePainter(merge.orElseThrow(), PagePictures.PALETTE).paint(surface, room);
+      }
+    }
+
+    private static NarrowMerge narrow(MergeTable table, Box area) {
+      return new NarrowMerge(table, PagePictures.PALETTE, area.width(), PHONE_TEXT.smallest());
+    }
+  }
+
+  private static List<Box> areas(double... phoneHeights) {
+    return Stream.concat(
+            Stream.of(new Box(0, 0, 960, 330), new Box(0, 0, 540, 400)),
+            Arrays.stream(phoneHeights).mapToObj(height -> new Box(0, 0, PHONE_WIDTH, height)))
+        .toList();
+  }
+
+  /// Whether an area is drawn for a phone's pixels, so that no text in it may be small.
+  static boolean isPhone(Box area) {
+    return area.width() <= WIDEST_PHONE;
+  }
+
+  private static TextSize text(Box area) {
+    return isPhone(area) ? PHONE_TEXT : TEXT;
   }
 
   void add(JournalEvent event) {
@@ -121,16 +170,21 @@ final class PageGraph {
   /// Returns the layouts of the cards with these names, by their areas and then by the time from
   /// which each holds.
   Map<Box, NavigableMap<Long, CardPlan>> plans(
-      Set<String> names, Session session, ClusterSnapshot end) {
+      Set<String> names, Session session, ClusterSnapshot end, boolean hasDiagram) {
     var positions = new HashMap<String, double[]>();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     var plans = new LinkedHashMap<Box, NavigableMap<Long, CardPlan>>();
-    for (var area : AREAS) {
+    for (var area : hasDiagram || end.rounds().isOn() ? SHARED_AREAS : AREAS) {
       var usual =
-          area.width() < area.height() && names.size() == 3 && CardForm.of(end) == CardForm.CART
-              ? zigzag(names, area)
-              : ClusterLayout.plan(area.width(), area.height(), names, end, positions, TEXT, false);
-      plans.put(area, arranged(usual, area));
+          ClusterLayout.plan(area.width(), area.height(), names, end, positions, text(area), false);
+      // Cards that the user has dragged keep their places.
+      boolean isNarrow = isPhone(area) && positions.isEmpty();
+      plans.put(
+          area,
+          arranged(
+              usual,
+              area,
+              it -> isNarrow ? NarrowLayout.plan(area, names, end, it) : Optional.empty()));
     }
     return plans;
   }
@@ -157,41 +211,32 @@ final class PageGraph {
     return plans;
   }
 
-  private NavigableMap<Long, CardPlan> arranged(CardPlan usual, Box area) {
+  /// @param preferred the layout that replaces the window's, if any
+  private NavigableMap<Long, CardPlan> arranged(
+      CardPlan usual, Box area, Function<Arrangement, Optional<CardPlan>> preferred) {
     var known = new HashMap<Arrangement, CardPlan>();
     var router = new LinkRouter();
     var plans = new TreeMap<Long, CardPlan>();
     for (var moment : moments.entrySet()) {
       var now = moment.getValue().sides().origin();
+      var top = moment.getValue().mergeHeight(area);
       var plan =
           known.computeIfAbsent(
-              Arrangement.of(now, usual, moment.getValue().mergeRoom(area).height()),
-              it -> it.apply(usual, area.width(), area.height(), now, Map.of(), TEXT).snapped());
-      var top = moment.getValue().mergeRoom(area).height();
+              Arrangement.of(now, usual, top),
+              it ->
+                  preferred
+                      .apply(it)
+                      .orElseGet(
+                          () ->
+                              it.apply(
+                                  usual, area.width(), area.height(), now, Map.of(), text(area)))
+                      .snapped());
       plan = router.route(plan, now, new Box(0, top, area.width(), area.height() - top));
       if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
         plans.put(moment.getKey(), plan);
       }
     }
     return plans;
-  }
-
-  /// Two carts do not fit side by side on a phone, so three are stacked in a zigzag.
-  private static CardPlan zigzag(Set<String> names, Box area) {
-    var card = CardMetrics.cart(area.width() / 28, CardFit.TIGHT);
-    var room = area.grown(-card.em());
-    var boxes = new LinkedHashMap<String, Box>();
-    for (var name : NodeNames.sorted(names)) {
-      double x = boxes.size() == 1 ? area.right() - card.width() : area.x() + card.em() / 2;
-      boxes.put(
-          name,
-          new Box(
-              x,
-              room.y() + boxes.size() * (room.height() - card.height()) / 2,
-              card.width(),
-              card.height()));
-    }
-    return new CardPlan(card, boxes);
   }
 
   ObjectNode json(
@@ -236,13 +281,11 @@ final class PageGraph {
       if (box == null) {
         boxes.addNull();
       } else {
-        boxes
-            .addObject()
-            .put("island", plan.islandOf(node))
-            .put("x", box.x())
-            .put("y", box.y())
-            .put("width", box.width())
-            .put("height", box.height());
+        var place = boxes.addObject().put("x", Math.round(box.x())).put("y", Math.round(box.y()));
+        place.put("width", Math.round(box.width())).put("height", Math.round(box.height()));
+        if (plan.islandOf(node) >= 0) {
+          place.put("island", plan.islandOf(node));
+        }
       }
     }
     PageMessages.writeBends(json, plan, nodes);
@@ -255,19 +298,18 @@ final class PageGraph {
     var frame = LinkFrames.of(now, LinkFrames.pairs(now, plan), plan, LinkFrames.Emphasis.NONE);
     var sides =
         new SidesPainter(
-            PagePictures.PALETTE, SidesPicture.of(moment.sides(), plan, frame, moment.lag()));
-    var painter = new LinkPainter(PagePictures.PALETTE, GraphPainter.linkEm(plan.metrics()));
+            PagePictures.PALETTE,
+            SidesPicture.of(moment.sides(), plan, frame, moment.lag()),
+            isPhone(area) ? PHONE_TEXT.smallest() : 0);
+    double least = isPhone(area) && plan.metrics().size() != CardSize.DOT ? PHONE_LINK_EM : 0;
+    var painter =
+        new LinkPainter(PagePictures.PALETTE, Math.max(least, GraphPainter.linkEm(plan.metrics())));
     int picture =
         pictures.add(
             surface -> {
               sides.paintIslands(surface);
               sides.paint(surface);
-              moment
-                  .merge()
-                  .ifPresent(
-                      table ->
-                          new MergePainter(table, PagePictures.PALETTE)
-                              .paint(surface, moment.mergeRoom(area)));
+              moment.paintMerge(surface, area);
               painter.paintLines(surface, frame, now.names());
               painter.paintMarks(surface, frame, plan.boxes().values());
             });

@@ -14,7 +14,9 @@ import hearsay.ui.graph.model.Island;
 import java.util.Optional;
 
 /// Draws a [SidesPicture] behind the links, without using JavaFX.
-public record SidesPainter(Palette palette, SidesPicture picture) {
+///
+/// @param smallest the font size below which a text is shortened or left out instead, in pixels
+public record SidesPainter(Palette palette, SidesPicture picture, double smallest) {
   private static final Texts TEXTS = Texts.of(SidesPainter.class);
 
   // Font sizes and padding, in the em of an island.
@@ -34,6 +36,14 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
 
   /// The height from which a tinted card or disc gets its side's letter, in pixels.
   private static final double LETTERED_HEIGHT = 26;
+
+  /// The size of a value that leaves the notes their whole line, in the em of an island.
+  private static final double LOW_VALUE_EMS = 1.9;
+
+  /// Creates a painter whose texts shrink until they fit.
+  public SidesPainter(Palette palette, SidesPicture picture) {
+    this(palette, picture, 0);
+  }
 
   /// Paints the tints of the islands, which a window leaves to [IslandPane].
   public void paintIslands(Surface surface) {
@@ -74,15 +84,22 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     // The value's room is kept while the nodes differ, so that the name does not change its size.
     var room = value.length() < 2 ? "0" : value;
     var largest = (room.chars().anyMatch(Character::isLetter) ? WORDS_EMS : VALUE_EMS) * em;
+    largest = em <= smallest ? LOW_VALUE_EMS * em : largest;
     var former = heading.former().isEmpty() ? "" : heading.former() + " → ";
     var widthPerSize = TextWidth.of(room, 1) + TextWidth.of(former, FORMER_SIZE);
     var size = Math.max(1, Math.floor(Math.min(largest, VALUE_SHARE * width / widthPerSize)));
+    if (size < smallest) {
+      // The cards show the value too.
+      value = "";
+      former = "";
+      size = 0;
+    }
     var rest = width - size * widthPerSize - padding / 2;
     var y = frame.y() + (Island.TITLE_EMS - 0.35) * em;
     var valueY = Math.max(y, frame.y() + 0.65 * em + 0.73 * size);
     if (!former.isEmpty()) {
       var x = left + width - TextWidth.of(room, size);
-      var small = Math.floor(FORMER_SIZE * size);
+      var small = Math.max(smallest, Math.floor(FORMER_SIZE * size));
       var middle = valueY - 0.36 * (size - small);
       surface.text(
           former.strip(), x - 0.3 * small, middle, Anchor.END, small, true, palette.muted());
@@ -91,16 +108,30 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     } else if (!value.isEmpty()) {
       surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
     }
-    var nameSize = TextWidth.fittingSize(heading.name(), NAME_EMS * em, rest);
-    surface.text(heading.name(), left, y, Anchor.START, nameSize, true, palette.ink());
+    write(surface, heading.name(), new Point(left, y), NAME_EMS * em, rest, true, palette.ink());
     for (var note : heading.notes()) {
       y += Island.NOTE_EMS * em;
       var line = y - 1.2 * em > valueY ? width : rest;
-      var text = TextWidth.of(note.text(), 0.9 * em) <= line ? note.text() : note.brief();
+      var text =
+          TextWidth.of(note.text(), Math.max(smallest, 0.9 * em)) <= line
+              ? note.text()
+              : note.brief();
       var colour = note.isWarning() ? palette.cutText() : palette.ink();
-      var noteSize = TextWidth.fittingSize(text, em, line);
-      surface.text(text, left, y, Anchor.START, noteSize, note.isWarning(), colour);
+      write(surface, text, new Point(left, y), em, line, note.isWarning(), colour);
     }
+  }
+
+  private void write(
+      Surface surface,
+      String text,
+      Point at,
+      double largest,
+      double room,
+      boolean isBold,
+      int colour) {
+    var size = TextWidth.fittingSize(text, largest, room);
+    var shown = size < smallest ? TextWidth.shortened(text, smallest, room) : text;
+    surface.text(shown, at.x(), at.y(), Anchor.START, Math.max(smallest, size), isBold, colour);
   }
 
   /// Draws a gap's mark with its words, if it has one, and the crack unless it is healed.
@@ -136,7 +167,9 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     if (gap.height() > gap.width()) {
       var size = TextWidth.fittingSize(text, em, 0.96 * gap.width());
       var y = mark.bottom() + 1.15 * size;
-      surface.text(text, at.x(), y, Anchor.MIDDLE, size, true, colour);
+      if (size >= smallest) {
+        surface.text(text, at.x(), y, Anchor.MIDDLE, size, true, colour);
+      }
       return new Point(at.x(), y + 0.5 * em);
     }
     var x = mark.right() + 0.4 * em;
@@ -176,7 +209,7 @@ public record SidesPainter(Palette palette, SidesPicture picture) {
     var colour = palette.sideEdge(side);
     fill(surface, halo, isDisc ? halo.width() / 2 : 2 * margin, colour);
     if (card.height() >= LETTERED_HEIGHT) {
-      var radius = Math.min(15, 0.24 * card.height());
+      var radius = Math.clamp(0.24 * card.height(), 0.8 * smallest, 15);
       var inset = isDisc ? 0.04 * card.width() : -0.45 * radius;
       var at = new Point(card.x() + inset, card.y() + inset);
       surface.disc(at.x(), at.y(), radius, palette.ink());

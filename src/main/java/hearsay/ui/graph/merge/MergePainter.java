@@ -34,7 +34,7 @@ public record MergePainter(MergeTable table, Palette palette) {
   private static final double MIN_FONT = 9;
 
   /// The space around the table, as a multiple of its font size.
-  private static final double GAP = 0.2;
+  static final double GAP = 0.2;
 
   /// The distance from the middle of a figure to its baseline, as a multiple of its font size.
   private static final double BASELINE = 0.36;
@@ -65,6 +65,17 @@ public record MergePainter(MergeTable table, Palette palette) {
     }
   }
 
+  /// Draws the tint of a side's row, or the frame of the result's.
+  void paintBand(Surface surface, Row row, Box band, double font) {
+    new Drawing(surface, palette, new MergeLayout(table), font, band).band(row, band);
+  }
+
+  /// Draws a part of a state as its fate requires.
+  void paintPart(Surface surface, Cell cell, Box bounds, double font) {
+    new Drawing(surface, palette, new MergeLayout(table), font, bounds)
+        .part(cell, bounds, font, font);
+  }
+
   private record Drawing(
       Surface surface, Palette palette, MergeLayout layout, double font, Box panel) {
     void paint() {
@@ -92,16 +103,22 @@ public record MergePainter(MergeTable table, Palette palette) {
           palette.ink());
     }
 
+    private void band(Row row, Box band) {
+      if (row.side() == Row.RESULT) {
+        box(band, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
+      } else {
+        box(band, 0.3 * font, 0, palette.side(row.side()));
+      }
+    }
+
     private void row(Row row, Box bounds) {
-      var band = bounds.grown(-0.03 * font);
+      band(row, bounds.grown(-0.03 * font));
       var y = bounds.center().y();
       var left = bounds.x() + PADDING * font;
       var right = bounds.right() - PADDING * font;
       if (row.side() == Row.RESULT) {
-        box(band, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
         text(row.name(), left, y, Anchor.START, NAME_FONT * font, palette.ink());
       } else {
-        box(band, 0.3 * font, 0, palette.side(row.side()));
         var room = (layout.nameWidth() - PADDING) * font;
         var size = TextWidth.fittingSize(row.name(), NAME_FONT * font, room);
         text(row.name(), left, y, Anchor.START, size, palette.ink());
@@ -178,19 +195,24 @@ public record MergePainter(MergeTable table, Palette palette) {
       var unit = Math.min(font, Math.max(fitting, MIN_FONT / PART_FONT));
       for (var cell : row.cells()) {
         var size = MergeLayout.partFont(cell) * unit;
-        var text = shortened(cell.text(), size, right - x - PADDING * unit);
+        var text = TextWidth.shortened(cell.text(), size, right - x - PADDING * unit);
         var width = MergeLayout.partWidth(text, cell) * unit;
         var bounds = new Box(x, y - CELL * unit / 2, width, CELL * unit);
-        cell(new Cell(text, cell.fate()), bounds, size, colour(cell.colour()));
-        if (cell.fate() == Fate.DROPPED) {
-          var inset = PADDING * unit / 2;
-          surface.line(
-              x + inset, y, bounds.right() - inset, y, Math.max(1, 0.05 * unit), palette.muted());
-        }
+        part(new Cell(text, cell.fate(), cell.colour()), bounds, size, unit);
         x = bounds.right() + PART_GAP * unit;
         if (!text.equals(cell.text())) {
           return;
         }
+      }
+    }
+
+    private void part(Cell cell, Box bounds, double size, double unit) {
+      cell(cell, bounds, size, colour(cell.colour()));
+      if (cell.fate() == Fate.DROPPED) {
+        var inset = PADDING * unit / 2;
+        var y = bounds.center().y();
+        var thickness = Math.max(1, 0.05 * unit);
+        surface.line(bounds.x() + inset, y, bounds.right() - inset, y, thickness, palette.muted());
       }
     }
 
@@ -232,14 +254,5 @@ public record MergePainter(MergeTable table, Palette palette) {
         surface.text(text, x, y + BASELINE * size, anchor, Math.floor(size), true, argb);
       }
     }
-  }
-
-  private static String shortened(String text, double size, double width) {
-    var shown = text;
-    for (var end = text.length(); end > 0 && TextWidth.of(shown, size) > width + 0.5; ) {
-      end = text.offsetByCodePoints(end, -1);
-      shown = text.substring(0, end) + "…";
-    }
-    return shown;
   }
 }

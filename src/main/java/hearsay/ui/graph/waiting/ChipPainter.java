@@ -24,6 +24,8 @@ final class ChipPainter {
   private static final double COUNT_SIZE = 0.75;
   private static final double LONG_RATIO = 4.5;
 
+  private static final double SMALLEST_COUNT_PIXELS = 11;
+
   private ChipPainter() {}
 
   static Box compactSize(String name, double em) {
@@ -70,7 +72,7 @@ final class ChipPainter {
 
   /// The bounds of the count of the messages behind a chip. It keeps off the link.
   static Box countBounds(Chip chip) {
-    var em = COUNT_SIZE * chip.em();
+    var em = countEm(chip);
     var size = compactSize(chip.count(), em);
     var box = chip.box();
     var link = chip.link().headingNear(chip.center());
@@ -83,8 +85,12 @@ final class ChipPainter {
     return Box.around(center, size.width(), size.height());
   }
 
+  private static double countEm(Chip chip) {
+    return Math.max(SMALLEST_COUNT_PIXELS, COUNT_SIZE * chip.em());
+  }
+
   static void paintCount(Surface surface, Palette palette, Chip chip) {
-    var em = Math.rint(COUNT_SIZE * chip.em());
+    var em = Math.rint(countEm(chip));
     var box = countBounds(chip).snapped();
     BadgePainter.box(surface, box, CORNER * em, 0, palette.surface());
     BadgePainter.box(surface, box, CORNER * em, 2, colour(palette, chip));

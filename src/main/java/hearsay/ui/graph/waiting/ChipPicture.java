@@ -41,7 +41,8 @@ public record ChipPicture(
       boolean areNamed) {
     var history =
         now.waiting().isEmpty() ? List.<WaitHistory.Change>of() : WaitHistory.of(journal, now);
-    return ChipPlan.of(now, history, new ChipPlan.Room(cards, area, false, areNamed)).stream()
+    return ChipPlan.of(now, history, new ChipPlan.Room(cards, area, false, areNamed).legible())
+        .stream()
         .map(chip -> of(chip, palette))
         .toList();
   }

@@ -28,6 +28,9 @@ final class ChipPlan {
   private static final double SMALLEST_EM = 13;
   private static final int MAX_BRIEF_CELLS = 3;
 
+  /// The font size at which the labels of a message's entries have 11 pixels.
+  private static final double LEGIBLE_ENTRIES_EM = 15;
+
   /// The font size of a message relative to that of the cards, and of a crowded one to the others.
   private static final double SCALE = 0.8;
 
@@ -54,9 +57,21 @@ final class ChipPlan {
   ///
   /// @param areNamed whether each message is one line with its type, as on the *Inside* stage
   /// @param scale the font size relative to that of the cards, or to the usual one of a name
-  record Room(CardPlan cards, Box area, boolean isContentHidden, boolean areNamed, double scale) {
+  /// @param entriesEm the least font size of a message that shows entries
+  record Room(
+      CardPlan cards,
+      Box area,
+      boolean isContentHidden,
+      boolean areNamed,
+      double scale,
+      double entriesEm) {
     Room(CardPlan cards, Box area, boolean isContentHidden, boolean areNamed) {
-      this(cards, area, isContentHidden, areNamed, areNamed ? 1 : SCALE);
+      this(cards, area, isContentHidden, areNamed, areNamed ? 1 : SCALE, SMALLEST_EM);
+    }
+
+    /// For a picture that its reader cannot enlarge.
+    Room legible() {
+      return new Room(cards, area, isContentHidden, areNamed, scale, LEGIBLE_ENTRIES_EM);
     }
 
     Room(CardPlan cards, Box area, boolean isContentHidden) {
@@ -117,7 +132,13 @@ final class ChipPlan {
     return of(
         snapshot,
         history,
-        new Room(room.cards(), room.area(), room.isContentHidden(), staysNamed, scale));
+        new Room(
+            room.cards(),
+            room.area(),
+            room.isContentHidden(),
+            staysNamed,
+            scale,
+            room.entriesEm()));
   }
 
   private static boolean areApart(List<Chip> chips) {
@@ -129,7 +150,8 @@ final class ChipPlan {
   private static List<Chip> placed(
       ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room) {
     var ems = snapshot.rule().type().isCounter() ? COUNTER_EMS : CART_EMS;
-    var usual = new Box(0, 0, ems.width() * room.em(), ems.height() * room.em());
+    var em = Math.max(room.em(), room.entriesEm());
+    var usual = new Box(0, 0, ems.width() * em, ems.height() * em);
     var waiting = new LinkedHashMap<Chip.Id, InFlightMessage>();
     snapshot.waiting().forEach(message -> waiting.put(Chip.Id.of(message), message));
     var replicas = Replicas.of(snapshot);
@@ -176,9 +198,10 @@ final class ChipPlan {
     taken.addAll(room.cards().badges());
     others.forEach(other -> taken.addAll(other.covered()));
     var brief = MessageContent.of(compact.message().message(), replicas, MAX_BRIEF_CELLS);
-    var smaller = Math.rint(Math.max(SMALLEST_EM, SCALE * room.em()));
+    var least = brief.form() == MessageContent.Form.LINES ? SMALLEST_EM : room.entriesEm();
+    var smaller = Math.rint(Math.max(least, SCALE * room.em()));
     return Stream.of(
-            compact.showing(compact.content(), room.em()),
+            compact.showing(compact.content(), Math.max(least, room.em())),
             compact.showing(compact.content(), smaller),
             compact.showing(brief, smaller))
         .filter(chip -> room.area().contains(chip.box()))

@@ -18,14 +18,28 @@ const detailOf = ({ card, boxes }) =>
 // The font size in pixels down to which a cart keeps what its rule decides by.
 const SMALLEST_CART_FONT = 9;
 
+// The width in pixels below which a room takes a layout that is drawn for a phone's pixels. Its
+// text is legible unless it shrinks.
+const NARROW_ROOM = 540;
+const isNarrow = ({ width }) => width < NARROW_ROOM;
+
+// Returns the highest of a phone's areas that the room's height does not make shrink.
+function chooseNarrowArea({ width, height }) {
+  const areas = scene.layouts.filter(isNarrow);
+  return areas.find(it => it.height * Math.min(1, width / it.width) <= height) ?? areas.at(-1);
+}
+
 // Returns the area whose shape suits the room. If it has to shrink, another wins that shows as much
 // in larger text. Carts keep their details for as long as those are readable.
 function chooseArea({ width, height }) {
+  if (isNarrow({ width })) return chooseNarrowArea({ width, height });
   const misfit = it => Math.abs(Math.log(((it.width / it.height) * height) / width));
   const scale = it => Math.min(width / it.width, height / it.height);
   const font = it => scale(it) * Math.min(...it.plans.map(plan => plan.em));
   const detail = it => Math.min(...it.plans.map(detailOf));
-  const areas = [...scene.layouts].sort((one, other) => misfit(one) - misfit(other));
+  // A phone's low areas would only look coarse in a wide room.
+  const rank = it => misfit(it) + (isNarrow(it) && it.height < 0.9 * it.width ? 10 : 0);
+  const areas = [...scene.layouts].sort((one, other) => rank(one) - rank(other));
   const isDetailed = it => detail(it) === DETAIL.full && font(it) >= SMALLEST_CART_FONT;
   const usual = (!scene.hasValues && areas.find(isDetailed)) || areas[0];
   const rivals = areas.filter(
@@ -49,11 +63,12 @@ function chooseLayout(time, press, isMoving) {
   const area = areaOf(press);
   const plan = area.plans[valueAt(area.plan, time) ?? 0],
     before = layout;
+  // On a phone, the picture stays at the top while the words below it come and go.
+  graph.setAttribute('preserveAspectRatio', slide.matches('.tall') ? 'xMidYMin' : 'xMidYMid');
   if (plan === before?.plan) return;
   layout = { ...area, ...plan, area, plan };
-  const margin = area.plans.every(it => it.card === 'dot')
-    ? 0
-    : 0.6 * Math.min(area.plans[0].em, MAX_TAG);
+  const hasMargin = !isNarrow(area) && area.plans.some(it => it.card !== 'dot'),
+    margin = hasMargin ? 0.6 * Math.min(area.plans[0].em, MAX_TAG) : 0;
   const [top, bottom] = area.band ? [area.top, area.height] : [-margin, area.height + margin];
   graph.setAttribute('viewBox', `0 ${top} ${area.width} ${bottom - top}`);
   graph.setAttribute('class', layout.card);
