@@ -18,12 +18,12 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.spacetime.DiagramPainter;
 import hearsay.ui.spacetime.layout.DefaultSpan;
+import hearsay.ui.spacetime.layout.DiagramFrame;
 import hearsay.ui.spacetime.layout.DiagramLayout;
 import hearsay.ui.spacetime.layout.LabelPlan;
 import hearsay.ui.spacetime.layout.Labelling;
 import hearsay.ui.spacetime.layout.LaneOptions;
 import hearsay.ui.spacetime.layout.LayoutRequest;
-import hearsay.ui.spacetime.layout.Plot;
 import hearsay.ui.spacetime.layout.Viewport;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +48,9 @@ final class PageDiagram {
   private static final double MIN_HEIGHT = 16;
   private static final double MAX_HEIGHT = 40;
 
+  /// The width that a small phone shows in readable text, in ems.
+  private static final double PHONE_WIDTH = 31;
+
   /// The room for an event and for a line if there are no labels, in ems. Crowded lines get half
   /// the pitch.
   private static final double PLAIN_STEP = 1.2;
@@ -59,7 +62,17 @@ final class PageDiagram {
 
   private static final FrameFilter FILTER = FrameFilter.UPDATES;
 
-  private record Figure(int index, Plot plot, Viewport viewport) {}
+  /// The same events laid out for one medium.
+  private record Drawing(DiagramFrame frame, Viewport viewport) {
+    /// Returns where the run stands after an event.
+    long x(double reached) {
+      var plot = frame.plot();
+      return Math.round(Math.clamp(plot.x(viewport, reached + 0.5), plot.left(), plot.right()));
+    }
+  }
+
+  /// @param narrow replaces a drawing that is too wide for a phone
+  private record Figure(int index, Drawing usual, @Nullable Drawing narrow) {}
 
   private final Session session;
   private final boolean isStory;
@@ -98,17 +111,18 @@ final class PageDiagram {
     }
     var labels = press.labels();
     double reached = order(index, now.position());
-    if (figure == null || reached > figure.viewport.to()) {
+    if (figure == null || reached > figure.usual.viewport.to()) {
       figure = draw(reached, press);
     }
-    var plot = figure.plot;
-    double x = Math.clamp(plot.x(figure.viewport, reached + 0.5), plot.left(), plot.right());
-    shown.set(
-        millis,
+    var place =
         PageJson.object()
             .put("figure", figure.index)
-            .put("x", Math.round(x))
-            .put("hasMore", reached < order(index, index.end())));
+            .put("x", figure.usual.x(reached))
+            .put("hasMore", reached < order(index, index.end()));
+    if (figure.narrow != null) {
+      place.put("narrowX", figure.narrow.x(reached));
+    }
+    shown.set(millis, place);
     if (press.showsOnlyEvents()
         && !press.hasCards()
         && labels.kind() == EventLabels.NONE
@@ -132,9 +146,33 @@ final class PageDiagram {
   }
 
   private Figure draw(double reached, PagePress press) {
-    var labels =
-        new Labelling(
-            press.labels().kind(), press.labels().isBlank(), Labelling.Medium.SCREEN, isStory);
+    // No words refer to a recording's labels, so those may shrink where events are dense.
+    var medium = isStory ? Labelling.Medium.PAGE : Labelling.Medium.SCREEN;
+    var labels = new Labelling(press.labels().kind(), press.labels().isBlank(), medium, isStory);
+    var usual = layOut(reached, labels);
+    var events =
+        usual.frame.events().stream()
+            .map(
+                it ->
+                    PageJson.object()
+                        .put("x", Math.round(it.x()))
+                        .put("text", describe(it.event(), labels)))
+            .toList();
+    var legend = usual.frame.waits().isEmpty() ? List.of() : List.of("buffered", "released");
+    var json = paint(usual.frame).putPOJO("signs", legend).putPOJO("events", events);
+    // A long recording would have to scroll anyway.
+    boolean isShort =
+        isStory || order(whole, whole.end()) - order(whole, whole.begin()) < DefaultSpan.STEPS;
+    Drawing narrow = null;
+    var plot = usual.frame.plot();
+    if (isShort && !plot.spacing().isEven() && plot.width() > EM * PHONE_WIDTH) {
+      narrow = layOut(reached, labels.on(Labelling.Medium.NARROW_PAGE));
+      json.set("narrow", paint(narrow.frame));
+    }
+    return new Figure(figures.indexOf(json), usual, narrow);
+  }
+
+  private Drawing layOut(double reached, Labelling labels) {
     double first = Math.max(0, order(whole, whole.begin()));
     double events = order(whole, whole.end()) - first + 1;
     int rows = whole.lifetimes().size();
@@ -166,14 +204,14 @@ final class PageDiagram {
     var known = plan(index, labels, viewport);
     double spare =
         Math.max(0, all.width(viewport) - known.width(viewport)) / known.spacing().step();
-    return draw(
+    return layOut(
         new Viewport(Axis.ORDER, viewport.from(), viewport.span() + spare, false),
         labels,
         Math.ceil(EM * width),
         Math.ceil(EM * height));
   }
 
-  private Figure draw(Viewport viewport, Labelling labels, double width, double height) {
+  private Drawing layOut(Viewport viewport, Labelling labels, double width, double height) {
     long end = index.end();
     var frame =
         DiagramLayout.frame(
@@ -195,27 +233,32 @@ final class PageDiagram {
                 Measure.NONE,
                 session.bookmarks(),
                 labels));
+    return new Drawing(frame, viewport);
+  }
+
+  /// Returns a picture with what the page needs to fit it in: the width of its names, the smallest
+  /// font size that must stay readable, and the edges beyond which its margins are empty.
+  private ObjectNode paint(DiagramFrame frame) {
+    var plot = frame.plot();
+    double font = EM;
+    double top = plot.top();
+    double bottom = plot.bottom();
+    for (var label : frame.labels()) {
+      font = isStory ? Math.min(font, label.size()) : font;
+      top = Math.min(top, label.top());
+      bottom = Math.max(bottom, label.bottom());
+    }
     var picture =
         pictures.add(
-            width, height, surface -> DiagramPainter.paint(surface, frame, PagePictures.PALETTE));
-    var events =
-        frame.events().stream()
-            .map(
-                it ->
-                    PageJson.object()
-                        .put("x", Math.round(it.x()))
-                        .put("text", describe(it.event(), labels)))
-            .toList();
-    var legend = frame.waits().isEmpty() ? List.of() : List.of("buffered", "released");
-    return new Figure(
-        figures.indexOf(
-            PageJson.object()
-                .set("picture", picture)
-                .put("namesWidth", Math.round(frame.plot().left()))
-                .putPOJO("signs", legend)
-                .putPOJO("events", events)),
-        frame.plot(),
-        viewport);
+            plot.width(),
+            plot.height(),
+            surface -> DiagramPainter.paint(surface, frame, PagePictures.PALETTE));
+    return PageJson.object()
+        .set("picture", picture)
+        .put("namesWidth", Math.round(plot.left()))
+        .put("smallestFont", font)
+        .put("top", Math.max(0, Math.round(top)))
+        .put("bottom", Math.round(Math.min(bottom, plot.height())));
   }
 
   /// Describes an event for screen readers, such as "d, Q receives m1, 3".

@@ -7,6 +7,7 @@ import hearsay.ui.chart.SpreadDrawing;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.model.gossip.ComparedScenes;
 import hearsay.ui.model.gossip.SceneCurves;
+import hearsay.ui.model.gossip.ShownCurve;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -19,9 +20,9 @@ import tools.jackson.databind.node.ObjectNode;
 /// Gossip in rounds on a page: the arrows of the latest calls, and the chart of the curves.
 final class PageRounds {
   /// The chart's size and font size, and the size of a sample in its legend, in pixels.
-  private static final int WIDTH = 320;
+  private static final int WIDTH = 288;
 
-  private static final int HEIGHT = 190;
+  private static final int HEIGHT = 176;
   private static final int EM = 16;
   private static final int SAMPLE_WIDTH = 2 * EM;
 
@@ -101,6 +102,8 @@ final class PageRounds {
 
   private ObjectNode legend(SpreadDrawing drawing, int index) {
     var curve = drawing.curves().get(index);
+    boolean isAmbiguous =
+        drawing.curves().stream().filter(it -> settings(it).equals(settings(curve))).count() > 1;
     var sample =
         pictures.add(
             SAMPLE_WIDTH,
@@ -111,8 +114,14 @@ final class PageRounds {
     return PageJson.object()
         .set("sample", sample)
         .put("label", curve.label())
+        .put("shortLabel", isAmbiguous ? curve.label() : settings(curve))
         .put("result", curve.result())
         .put("description", curve.description());
+  }
+
+  /// Names a curve without its scene.
+  private static String settings(ShownCurve curve) {
+    return new ShownCurve(curve.points(), curve.modes(), "").label();
   }
 
   long changedMillis() {

@@ -132,7 +132,7 @@ public final class DiagramLayout {
     var gaps = gaps();
     var bracket = new MeasureLayout(index, request, plot, lanes).bracket();
     var words = new LabelLayout(plot, lanes, highlight, isVisible(cursor) ? cursor : Double.NaN);
-    words.names(selectedNode(), index::title);
+    words.names(selectedNode(), index::title, !labelling.isOnPage());
     words.times(scale, tick -> x(tick.at()));
     words.bracket(bracket);
     words.flags(flags);
@@ -213,6 +213,8 @@ public final class DiagramLayout {
       fitting = Math.min(fitting, plot.span() / plot.spacing().ems(viewport) + 1e-6);
     } else if (labelling.kind() != EventLabels.NONE) {
       fitting = 0;
+    } else if (labelling.isOnPage()) {
+      return plot.em();
     }
     return Math.max(Math.floor(fitting), Math.min(SMALLEST_LABEL, plot.em()));
   }

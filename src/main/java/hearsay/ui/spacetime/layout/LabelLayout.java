@@ -107,12 +107,12 @@ final class LabelLayout {
   }
 
   /// Adds the node names. If the names do not all fit, only every nth row is labelled.
-  void names(@Nullable String selected, UnaryOperator<String> titles) {
+  void names(@Nullable String selected, UnaryOperator<String> titles, boolean mayShrink) {
     var labels =
         ShortNames.of(
             lanes.nodes().stream().map(titles).toList(), Plot.MAX_NAME, LabelLayout::shortened);
     UnaryOperator<String> label = node -> labels.getOrDefault(titles.apply(node), node);
-    var size = Math.clamp(lanes.pitch(), SMALLEST * em, em);
+    var size = mayShrink ? Math.clamp(lanes.pitch(), SMALLEST * em, em) : em;
     if (selected != null && lanes.row(selected) >= 0) {
       name(lanes.row(selected), label, size, true);
     }

@@ -2,6 +2,7 @@ package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.Link;
+import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -26,8 +27,8 @@ public final class LabelPlan {
 
   private static final int MAX_NODES = 12;
 
-  /// The least distance between consecutive events, in a manual run, and in an automatic run or on
-  /// a sheet.
+  /// The least distance between consecutive events, in a manual run, and in an automatic run or
+  /// where width is scarce.
   private static final double MANUAL_STEP = 1.8;
 
   private static final double AUTOMATIC_STEP = 1.1;
@@ -37,6 +38,8 @@ public final class LabelPlan {
 
   /// How far a message ends beyond the labels of the lines that it crosses.
   private static final double PASSING = 3;
+
+  private static final double NARROW_PASSING = 2;
 
   /// The room between the labels of two lines that a question or printed figure keeps for messages.
   private static final double CORRIDOR = 1;
@@ -63,6 +66,7 @@ public final class LabelPlan {
   private final FrameFilter filter;
   private final Labelling labelling;
   private final List<String> rows;
+  private final boolean isManual;
   private final LabelText texts;
   private final LabelSlots slots;
   private final List<Site> sites = new ArrayList<>();
@@ -80,7 +84,9 @@ public final class LabelPlan {
     var right = order(index.firstAt(viewport.axis(), filter, viewport.to()));
     var to = Math.min(end, Math.max(right + 1, start + MAX_STEPS));
     var from = Math.max(Math.max(0, start), to - MAX_STEPS);
-    var isWanted = isLabelled() || labelling.isForPrint();
+    // A page's events keep their room when a story goes on to deliver the rest automatically.
+    isManual = index.isManual() || (labelling.isOnPage() && hasManualMessages(from, to));
+    var isWanted = isManual || isLabelled() || labelling.isForPrint();
     var events =
         isWanted ? DiagramEvent.between(index, filter, from, to + 0.5) : List.<DiagramEvent>of();
     texts = new LabelText(index, filter, labelling.kind());
@@ -88,6 +94,12 @@ public final class LabelPlan {
     var fits = rows.size() <= MAX_NODES && Math.min(viewport.span(), end - start) <= MAX_STEPS;
     spacing =
         isWanted && fits && viewport.axis() == Axis.ORDER ? space(events, from, to) : Spacing.EVEN;
+  }
+
+  private boolean hasManualMessages(double from, double to) {
+    return DiagramEvent.between(index, filter, from, to + 0.5).stream()
+        .flatMap(event -> event.sent().stream())
+        .anyMatch(Arrow::isManual);
   }
 
   private double order(long position) {
@@ -166,7 +178,8 @@ public final class LabelPlan {
   }
 
   private Spacing space(List<Stretch> stretches, Set<Double> hidden, double from, double end) {
-    var step = index.isManual() && !labelling.isOnSheet() ? MANUAL_STEP : AUTOMATIC_STEP;
+    var step = isManual && !labelling.isWidthScarce() ? MANUAL_STEP : AUTOMATIC_STEP;
+    var passing = labelling.medium() == Labelling.Medium.NARROW_PAGE ? NARROW_PASSING : PASSING;
     var made = new Spacing(new TreeMap<>(), step);
     var columns = new TreeMap<Double, List<Site>>();
     for (var order = from; order < end; order++) {
@@ -191,10 +204,10 @@ public final class LabelPlan {
       for (var stretch : ending) {
         var passed = stretch.crossed().stream().mapToDouble(it -> taken.getOrDefault(it, 0.0));
         x = Math.max(x, made.at(stretch.from()) + stretch.ems());
-        x = Math.max(x, passed.max().orElse(0) + PASSING);
+        x = Math.max(x, passed.max().orElse(0) + passing);
       }
       for (var strip : ending.stream().flatMap(it -> it.crossed().stream()).toList()) {
-        taken.put(strip, x - PASSING / 2);
+        taken.put(strip, x - passing / 2);
       }
       for (var site : column.getValue()) {
         for (var strip : Strip.of(site.key().node())) {
@@ -207,10 +220,10 @@ public final class LabelPlan {
   }
 
   /// Returns how much of a strip a site takes to its left (-1) or right (1). A label keeps its room
-  /// on both sides of the line, except on a sheet, where width is scarce.
+  /// on both sides of the line, except where width is scarce.
   private double reach(Site site, Strip strip, int direction) {
     return site.slots().stream()
-        .filter(it -> it.side() == strip.side() || !labelling.isOnSheet())
+        .filter(it -> it.side() == strip.side() || !labelling.isWidthScarce())
         .mapToDouble(it -> it.reach(direction))
         .reduce(labelling.isOnSheet() ? 1 : 0.4, Math::max);
   }

@@ -86,7 +86,7 @@ final class LabelSlots {
     var itemsWidth = isCrowded ? 0 : SHEET_ITEMS;
     var wraps = labelling.isOnSheet() && labelling.kind() == EventLabels.STATE;
     var all =
-        Stream.concat(events.stream().map(texts::of), Stream.of(texts.fullCart(events)))
+        Stream.concat(events.stream().map(this::labelLines), Stream.of(texts.fullCart(events)))
             .map(it -> wraps ? DiagramLabel.wrapped(String.join("", it), itemsWidth) : it)
             .toList();
     var widest = all.stream().flatMap(List::stream).mapToDouble(it -> TextWidth.of(it, 1));
@@ -122,12 +122,12 @@ final class LabelSlots {
   }
 
   private double captionSize() {
-    return labelling.kind() == EventLabels.NONE || labelling.isOnSheet() ? 1 : CAPTION_SIZE;
+    return labelling.kind() == EventLabels.NONE || labelling.hasOneFontSize() ? 1 : CAPTION_SIZE;
   }
 
-  /// Returns the font size of a message's name. On a sheet, no text is smaller than the answers.
+  /// Returns the font size of a message's name.
   double messageSize() {
-    return labelling.isOnSheet() ? 1 : MESSAGE_SIZE;
+    return labelling.hasOneFontSize() ? 1 : MESSAGE_SIZE;
   }
 
   boolean mayScroll() {
@@ -143,7 +143,7 @@ final class LabelSlots {
     int outwards = outwards(event.node());
     int side = lean(event, outwards) != 0 && lean(event, -outwards) == 0 ? -outwards : outwards;
     var slots = new ArrayList<Slot>();
-    var text = String.join("\n", texts.of(event));
+    var text = String.join("\n", labelLines(event));
     if (labelling.isBlank()) {
       slots.add(new Slot("", Role.BOX, false, boxWidth, side, lean(event, side)));
     } else if (!text.isEmpty()) {
@@ -160,6 +160,23 @@ final class LabelSlots {
     return slots;
   }
 
+  /// Returns the lines of an event's label. On a narrow page, a vector has no spaces between its
+  /// numbers, and does not share its line with other details.
+  private List<String> labelLines(DiagramEvent event) {
+    if (labelling.medium() != Medium.NARROW_PAGE) {
+      return texts.of(event);
+    }
+    return texts.of(event).stream()
+        .map(line -> line.replaceAll("(?<=\\d), (?=\\d)", ","))
+        .flatMap(line -> Stream.of(line.split(" (?=(V=)?\\()", -1)))
+        .toList();
+  }
+
+  private String text(NodeMark mark) {
+    var step = mark.step();
+    return step != null && labelling.medium() == Medium.NARROW_PAGE ? step.label() : texts.of(mark);
+  }
+
   /// Returns the slot of a marker that is not part of an event.
   Slot of(NodeMark mark) {
     return caption(mark.text(), LabelLayout.role(mark), false).on(outwards(mark.node()), 0);
@@ -174,7 +191,7 @@ final class LabelSlots {
   /// Returns the event's name and what happened there, such as an update or a trace's text.
   private String caption(DiagramEvent event) {
     var mark = event.mark();
-    var text = mark == null || labelling.hides(mark) ? "" : texts.of(mark);
+    var text = mark == null || labelling.hides(mark) ? "" : text(mark);
     if (text.isEmpty() && !event.received().isEmpty() && !labelling.isBlank()) {
       text = event.received().getFirst().arrivalText();
     } else if (event.sent().stream().map(it -> it.name()).anyMatch(text::equals)) {

@@ -11,6 +11,12 @@ import hearsay.journal.spacetime.NodeMark;
 public record Labelling(EventLabels kind, boolean isBlank, Medium medium, boolean hidesTimes) {
   public enum Medium {
     SCREEN,
+    /// A figure on a web page. It may be read at the smallest readable size, so its labels are no
+    /// smaller than its other text.
+    PAGE,
+    /// The same for a phone. Events are closer together, labels are narrower, and a buffer's
+    /// markers leave it to the legend to say what happened.
+    NARROW_PAGE,
     /// An image, in which every label gets the room of a box for handwriting, so that a question
     /// and its solution look alike. Its boxes grow with its width, because it will be scaled to a
     /// page.
@@ -32,7 +38,23 @@ public record Labelling(EventLabels kind, boolean isBlank, Medium medium, boolea
   }
 
   boolean isForPrint() {
-    return medium != Medium.SCREEN;
+    return medium == Medium.IMAGE || isOnSheet();
+  }
+
+  boolean isOnPage() {
+    return medium == Medium.PAGE || medium == Medium.NARROW_PAGE;
+  }
+
+  boolean hasOneFontSize() {
+    return isOnSheet() || isOnPage();
+  }
+
+  boolean isWidthScarce() {
+    return isOnSheet() || medium == Medium.NARROW_PAGE;
+  }
+
+  public Labelling on(Medium other) {
+    return new Labelling(kind, isBlank, other, hidesTimes);
   }
 
   public Labelling forPrint(boolean withoutTimes) {
