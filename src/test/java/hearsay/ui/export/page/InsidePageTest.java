@@ -175,6 +175,9 @@ class InsidePageTest {
 
     assertThat(browser.texts(".part")).hasSize(3);
     assertThat(browser.value(BYTES)).isNotEmpty();
+    browser.resize(390, 664);
+    browser.value("jump(scene.end)");
+    assertThat(browser.textsSmallerThan(11, "#graph")).isEmpty();
   }
 
   /// Visits every press on a phone, with a wrong answer to each question, and also halfway through.
