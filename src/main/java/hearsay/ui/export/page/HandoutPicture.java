@@ -1,104 +1,145 @@
 package hearsay.ui.export.page;
 
 import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.export.page.HandoutFigure.Drawing;
+import hearsay.ui.graph.geometry.Box;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/// The stage of a scene at rest, as static SVG for a [PageHandout]. Links, waiting messages, the
-/// diagram and the chart are the [PagePictures] that the page's scripts show.
-record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
-  /// The room above and below the graph for the remarks on its cards, in pixels.
-  private static final int MARGIN = 20;
+/// The stage of a scene at rest, as [HandoutFigure]s. They consist of the [PagePictures] that the
+/// page's scripts show.
+final class HandoutPicture {
+  /// The room above and below the graph for the remarks on its cards, in its own units.
+  private static final int MARGIN = 10;
 
-  /// Returns a `figure` element of what a press leads to.
-  String at(JsonNode press) {
+  /// The share of the best layout's text that a layout must show to be chosen for being lower.
+  private static final double ENOUGH_DETAIL = 0.9;
+
+  /// A chart's text would be legible in a smaller picture, but its curves would not.
+  private static final double CHART_FONT = 13;
+
+  private final JsonNode page;
+  private final JsonNode scene;
+  private final StillCalls calls;
+  private final List<JsonNode> presses;
+
+  /// The index of the chosen layout, by the name of the scene's list that has it.
+  private final Map<String, Integer> chosen = new HashMap<>();
+
+  /// @param presses those whose pictures decide on the layout
+  HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls, List<JsonNode> presses) {
+    this.page = page;
+    this.scene = scene;
+    this.calls = calls;
+    this.presses = presses;
+  }
+
+  /// Returns the figure of what a press leads to.
+  HandoutFigure at(JsonNode press) {
     long millis = press.path("time").asLong();
     var stage = press.path("stage").asString();
-    if (stage.equals("inside")) {
-      return inside(millis);
-    }
-    var html = new StringBuilder("<figure>");
+    var drawings = new ArrayList<Drawing>();
+    var signs = new HashSet<String>();
+    var remarks = List.<String>of();
     if (!stage.equals("diagram")) {
-      html.append(graph(millis));
+      var list = layouts(press);
+      int index = chosen.computeIfAbsent(list, _ -> choose(press));
+      var layout = scene.path(list).path(index);
+      drawings.add(graph(list, index, millis));
+      remarks =
+          waits(layout, millis)
+              .map(it -> it.path("omitted").asString(""))
+              .filter(it -> !it.isEmpty())
+              .distinct()
+              .map(it -> "<b>" + SvgSurface.escaped(it) + "</b>")
+              .toList();
+      addSigns(signs, layout, millis);
     }
-    if (!stage.equals("graph")) {
-      var figure =
-          scene
-              .path("figures")
-              .path(Track.at(scene.path("diagram"), millis).path("figure").asInt());
-      html.append(svg(figure.path("picture"), text("diagram")));
+    if (stage.equals("diagram") || stage.equals("both")) {
+      var shown = Track.at(scene.path("diagram"), millis);
+      var figure = scene.path("figures").path(shown.path("figure").asInt());
+      drawings.add(diagram(figure));
+      figure.path("signs").forEach(it -> signs.add(it.asString()));
     }
     var chart = Track.at(scene.path("charts"), millis);
-    if (chart.has("picture")) {
-      html.append("<div><b>")
-          .append(text("curves"))
-          .append("</b>")
-          .append(svg(chart.path("picture"), text("curves")));
-      for (var curve : chart.path("legend")) {
-        var label = escaped(curve.path("label"));
-        html.append(
-            "<p>%s <b>%s</b> %s</p>"
-                .formatted(svg(curve.path("sample"), label), label, escaped(curve.path("result"))));
-      }
-      html.append("</div>");
+    if (chart.has("picture") && !stage.equals("inside")) {
+      drawings.add(chart(chart));
     }
-    return html.append("</figure>\n").toString();
+    return new HandoutFigure(drawings, remarks, HandoutKey.entries(signs, page.path("texts")));
   }
 
-  private String graph(long millis) {
-    var layout = layout(millis);
-    return svg(
-        plan(layout, millis).path("card").asString(),
-        -MARGIN,
-        layout.path("width").asInt(),
-        layout.path("height").asInt() + 2 * MARGIN,
-        text("graph"),
-        calls.at(scene.path("layouts").valueStream().toList().indexOf(layout), millis)
-            + shapes(layout, millis));
+  private static String layouts(JsonNode press) {
+    return press.path("stage").asString().equals("inside") ? "insides" : "layouts";
   }
 
-  /// The phone's layout is legible on any screen. On paper, its band stands beside its cards.
-  private String inside(long millis) {
-    var layout = scene.path("insides").path(1);
-    int top = layout.path("top").asInt();
-    int width = layout.path("width").asInt();
-    var band =
-        layout
-            .path("band")
-            .valueStream()
-            .map(it -> markup(Track.at(it, millis)))
-            .collect(Collectors.joining());
-    var texts =
-        Track.at(scene.path("panels"), millis)
-            .valueStream()
-            .map(it -> escaped(scene.path("panelTexts").path(it.asInt())))
-            .collect(Collectors.joining(". "));
-    var style = plan(layout, millis).path("card").asString();
-    var cards = markup(Track.at(layout.path("registrations"), millis)) + shapes(layout, millis);
-    return "<figure class=\"inside\">%s%s</figure>\n"
-        .formatted(
-            svg("", top, width, 1 - top, texts, band),
-            svg(style, 0, width, layout.path("height").asInt(), text("graph"), cards));
+  /// A scene keeps one layout, so that its pictures can be compared. Of those that leave room for
+  /// words beside them, it is the lowest that shows nearly as much as any.
+  private int choose(JsonNode press) {
+    record Candidate(int index, int width, double height, long detail) {}
+    var list = layouts(press);
+    var times =
+        Stream.concat(Stream.of(press), presses.stream().filter(it -> layouts(it).equals(list)))
+            .map(it -> it.path("time").asLong())
+            .distinct()
+            .toList();
+    var candidates = new ArrayList<Candidate>();
+    for (int index = 0; index < scene.path(list).size(); index++) {
+      int layout = index;
+      var drawings = times.stream().map(it -> graph(list, layout, it)).toList();
+      candidates.add(
+          new Candidate(
+              index,
+              drawings.stream().mapToInt(Drawing::paperWidth).max().orElseThrow(),
+              drawings.stream().mapToDouble(Drawing::paperHeight).sum(),
+              drawings.stream().mapToLong(Drawing::characters).sum()));
+    }
+    int narrowest = candidates.stream().mapToInt(Candidate::width).min().orElseThrow();
+    candidates.removeIf(it -> it.width > Math.max(narrowest, HandoutFigure.COLUMN_WIDTH));
+    long most = candidates.stream().mapToLong(Candidate::detail).max().orElseThrow();
+    return candidates.stream()
+        .filter(it -> it.detail >= ENOUGH_DETAIL * most)
+        .min(Comparator.comparingDouble(Candidate::height))
+        .orElseThrow()
+        .index;
   }
 
-  private String shapes(JsonNode layout, long millis) {
+  private Drawing graph(String list, int index, long millis) {
+    var layout = scene.path(list).path(index);
     var plan = plan(layout, millis);
-    var shapes = new StringBuilder(markup(Track.at(layout.path("links"), millis).path("picture")));
-    for (int index = 0; index < scene.path("nodes").size(); index++) {
-      var part = markup(Track.at(layout.path("parts").path(index), millis));
-      shapes.append(card(plan, index, millis, part));
+    var parts = new ArrayList<String>();
+    layout.path("band").forEach(it -> parts.add(markup(Track.at(it, millis))));
+    parts.add(markup(Track.at(layout.path("registrations"), millis)));
+    parts.add(markup(Track.at(layout.path("links"), millis).path("picture")));
+    if (!layout.has("band")) {
+      parts.add(calls.at(index, millis));
     }
-    for (var wait : layout.path("waits")) {
-      var place = Track.at(wait.path("places"), millis);
-      if (place.isObject() && millis < wait.path("until").asLong()) {
-        shapes.append(markup(place.path("surroundings"))).append(markup(place.path("body")));
-      }
+    for (int node = 0; node < scene.path("nodes").size(); node++) {
+      parts.add(card(layout, node, millis));
     }
-    return shapes.toString();
+    waits(layout, millis)
+        .forEach(it -> parts.add(markup(it.path("surroundings")) + markup(it.path("body"))));
+    double top = layout.path("top").asDouble(-MARGIN);
+    double bottom = layout.path("height").asDouble() + (layout.has("top") ? 0 : MARGIN);
+    return Drawing.of(
+        plan.path("card").asString(),
+        new Box(0, top, layout.path("width").asDouble(), bottom - top),
+        PageCards.SMALLEST_ON_PHONE,
+        describe(layout, millis),
+        parts);
   }
 
   /// Returns the page's picture of the node with an index, if it has a card at that time.
-  private String card(JsonNode plan, int index, long millis, String part) {
+  private String card(JsonNode layout, int index, long millis) {
+    var plan = plan(layout, millis);
     var node = scene.path("nodes").path(index);
     int state = Track.at(node.path("states"), millis).asInt(-1);
     var box = plan.path("boxes").path(index);
@@ -107,12 +148,13 @@ record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
     }
     var card = scene.path("cards").path(state);
     var shape = scene.path("shapes").path(plan.path("shape").asInt());
-    return "<g class=\"node %s\" style=\"--strength:%s%%\" transform=\"translate(%s %s)\">%s%s%s</g>"
+    var part = markup(Track.at(layout.path("parts").path(index), millis));
+    return "<g class=\"node %s\"%s transform=\"translate(%s %s)\">%s%s%s</g>"
         .formatted(
             card.path("style").asString(),
-            card.path("strength").asInt(0),
-            box.path("x").asDouble(),
-            box.path("y").asDouble(),
+            card.has("strength") ? " style=\"--strength:" + card.path("strength") + "%\"" : "",
+            Markup.number(box.path("x").asDouble()),
+            Markup.number(box.path("y").asDouble()),
             markup(shape.path("faces").path(state)),
             markup(shape.path("names").path(Track.at(node.path("titles"), millis).asInt())),
             plan.has("faceHeight")
@@ -120,34 +162,114 @@ record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
                 : "");
   }
 
-  /// Returns the layout for half a slide, unless the cards of a whole slide have more detail.
-  private JsonNode layout(long millis) {
-    var whole = scene.path("layouts").path(0);
-    var half = scene.path("layouts").path(1);
-    return plan(whole, millis).path("card").equals(plan(half, millis).path("card")) ? half : whole;
+  private String describe(JsonNode layout, long millis) {
+    var panels =
+        Track.at(scene.path("panels"), millis)
+            .valueStream()
+            .filter(_ -> layout.has("band"))
+            .map(it -> scene.path("panelTexts").path(it.asInt()));
+    return sentences(
+        Stream.of(
+                Stream.of(page.path("texts").path("graph")),
+                cards(millis).map(it -> it.path("spoken")),
+                panels,
+                waits(layout, millis).map(it -> it.path("description")),
+                Stream.of(Track.at(scene.path("links"), millis)))
+            .flatMap(it -> it));
+  }
+
+  private void addSigns(Set<String> signs, JsonNode layout, long millis) {
+    boolean areDiscs = plan(layout, millis).path("card").asString().equals("dot");
+    cards(millis)
+        .flatMap(it -> Stream.of(it.path("style").asString().split(" ")))
+        .filter(it -> areDiscs || !(it.equals("spreading") || it.equals("stopped")))
+        .forEach(signs::add);
+    Track.at(layout.path("links"), millis).path("faults").forEach(it -> signs.add(it.asString()));
+    if (!layout.has("band")) {
+      calls.kinds(millis).forEach(signs::add);
+      waits(layout, millis).findAny().ifPresent(_ -> signs.add("waiting"));
+    }
+  }
+
+  private Drawing diagram(JsonNode figure) {
+    var events = figure.path("events").valueStream().map(it -> it.path("text"));
+    var label = sentences(Stream.concat(Stream.of(page.path("texts").path("diagram")), events));
+    var shown = figure.has("narrow") ? figure.path("narrow") : figure;
+    var picture = shown.path("picture");
+    double top = shown.path("top").asDouble(0);
+    double bottom = shown.path("bottom").asDouble(picture.path("height").asDouble());
+    var view = new Box(0, top, picture.path("width").asDouble(), bottom - top);
+    // A short diagram fills its column.
+    double font = Math.min(PageDiagram.EM, HandoutFigure.fontToFillColumn(view));
+    return Drawing.of("", view, font, label, List.of(markup(picture.path("index"))));
+  }
+
+  private Drawing chart(JsonNode chart) {
+    var title = page.path("texts").path("curves");
+    var legend = new StringBuilder("<p>" + escaped(title) + "</p>");
+    for (var curve : chart.path("legend")) {
+      var sample = curve.path("sample");
+      legend.append(
+          "<p><svg viewBox=\"0 0 %s %s\" aria-hidden=\"true\">%s</svg><b>%s</b> %s</p>"
+              .formatted(
+                  sample.path("width"),
+                  sample.path("height"),
+                  markup(sample.path("index")),
+                  escaped(curve.path("label")),
+                  escaped(curve.path("result"))));
+    }
+    var picture = chart.path("picture");
+    var view = new Box(0, 0, picture.path("width").asDouble(), picture.path("height").asDouble());
+    return Drawing.of(
+            "", view, CHART_FONT, title.asString(), List.of(markup(picture.path("index"))))
+        .withLegend(legend.toString());
+  }
+
+  private Stream<JsonNode> cards(long millis) {
+    return states(scene, millis).mapToObj(scene.path("cards")::path);
+  }
+
+  /// Returns the indexes of the states that a scene's nodes have at a time.
+  private static IntStream states(JsonNode scene, long millis) {
+    return scene
+        .path("nodes")
+        .valueStream()
+        .mapToInt(it -> Track.at(it.path("states"), millis).asInt(-1))
+        .filter(it -> it >= 0);
+  }
+
+  /// Returns whether a message waits on a link, or in a buffer that some layout shows.
+  static boolean isWaiting(JsonNode page, JsonNode scene, long millis) {
+    var faces =
+        scene
+            .path("shapes")
+            .valueStream()
+            .flatMap(it -> states(scene, millis).mapToObj(it.path("faces")::path));
+    return Stream.of("layouts", "insides")
+            .flatMap(it -> scene.path(it).valueStream())
+            .anyMatch(it -> waits(it, millis).findAny().isPresent())
+        || faces.anyMatch(it -> markup(page, it).contains("class=\"operation\""));
+  }
+
+  /// Returns the places of the messages that wait on links.
+  private static Stream<JsonNode> waits(JsonNode layout, long millis) {
+    return layout
+        .path("waits")
+        .valueStream()
+        .filter(it -> millis < it.path("until").asLong())
+        .map(it -> Track.at(it.path("places"), millis))
+        .filter(JsonNode::isObject);
   }
 
   private static JsonNode plan(JsonNode layout, long millis) {
     return layout.path("plans").path(Track.at(layout.path("plan"), millis).asInt(0));
   }
 
-  private String svg(JsonNode picture, String label) {
-    return svg(
-        "",
-        0,
-        picture.path("width").asInt(),
-        picture.path("height").asInt(),
-        label,
-        markup(picture.path("index")));
-  }
-
-  private static String svg(
-      String style, int top, int width, int height, String label, String shapes) {
-    return "<svg class=\"%s\" viewBox=\"0 %s %s %s\" role=\"img\" aria-label=\"%s\">%s</svg>"
-        .formatted(style, top, width, height, label, shapes);
-  }
-
   private String markup(JsonNode picture) {
+    return markup(page, picture);
+  }
+
+  private static String markup(JsonNode page, JsonNode picture) {
     return page.path("pictures")
         .path(picture.asInt(-1))
         .valueStream()
@@ -155,8 +277,11 @@ record HandoutPicture(JsonNode page, JsonNode scene, StillCalls calls) {
         .collect(Collectors.joining());
   }
 
-  private String text(String key) {
-    return escaped(page.path("texts").path(key));
+  private static String sentences(Stream<JsonNode> texts) {
+    return texts
+        .map(it -> it.asString(""))
+        .filter(it -> !it.isEmpty())
+        .collect(Collectors.joining(". "));
   }
 
   private static String escaped(JsonNode text) {

@@ -6,9 +6,11 @@ import hearsay.ui.graph.link.CallPainter;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.List;
+import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// The calls of a scene's gossip rounds, for still pictures. A page cannot store the drawing of
 /// every round in every layout, so only those that the handout asks for are drawn.
@@ -29,5 +31,11 @@ record StillCalls(
             Objects.requireNonNull(arrows.floorEntry(millis)).getValue(),
             Set.of());
     return String.join("", SvgSurface.elements(surface -> painter.paint(surface, names)));
+  }
+
+  /// Returns the names of the kinds of arrows that are shown at a time.
+  Stream<String> kinds(long millis) {
+    return Objects.requireNonNull(arrows.floorEntry(millis)).getValue().stream()
+        .map(it -> it.kind().name().toLowerCase(Locale.ROOT));
   }
 }

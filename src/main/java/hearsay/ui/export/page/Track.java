@@ -25,11 +25,27 @@ final class Track {
 
   /// Returns the value of a written track at a time, or a missing node before its first one.
   static JsonNode at(JsonNode track, long millis) {
-    int later = 0;
-    while (later < track.size() && track.path(later).asLong() <= millis) {
-      later += 2;
+    return track.path(2 * count(track, millis) - 1);
+  }
+
+  /// Returns whether a written track gets a new value between two times, which are included.
+  static boolean changes(JsonNode track, long fromMillis, long toMillis) {
+    return count(track, toMillis) > count(track, fromMillis - 1);
+  }
+
+  /// Returns how many values a written track has had up to a time.
+  private static int count(JsonNode track, long millis) {
+    int low = 0;
+    int high = track.size() / 2;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (track.path(2 * middle).asLong() <= millis) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
     }
-    return track.path(later - 1);
+    return low;
   }
 
   List<Object> json() {

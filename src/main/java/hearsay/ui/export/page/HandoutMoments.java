@@ -1,0 +1,84 @@
+package hearsay.ui.export.page;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import tools.jackson.databind.JsonNode;
+
+/// The moments of a scene that the text of a [PageHandout] pictures.
+///
+/// @param presses the presses whose end is pictured, in order
+/// @param omitted how many further moments would have a picture if there were no limit
+record HandoutMoments(List<JsonNode> presses, int omitted) {
+  /// The most pictures in the text of one scene.
+  static final int MAX_PICTURES = 12;
+
+  /// The most cards in those pictures together, so that a huge cluster gets fewer pictures.
+  private static final int MAX_CARDS = 600;
+
+  /// A step, or a change of the stage, with the presses of words that follow it.
+  private record Beat(List<JsonNode> presses) {
+    long fromMillis() {
+      return presses.getFirst().path("from").asLong();
+    }
+
+    long millis() {
+      return presses.getLast().path("time").asLong();
+    }
+
+    /// A question with choices has a picture of its own, among the other questions.
+    boolean isDiscussed() {
+      return presses.stream()
+          .anyMatch(it -> is(it, "say") || (is(it, "ask") && !it.has("question")));
+    }
+  }
+
+  /// @param presses those of the scene that the handout tells
+  static HandoutMoments of(JsonNode page, JsonNode scene, List<JsonNode> presses) {
+    var beats = scene.path("isBoardOnly").asBoolean() ? List.<Beat>of() : beats(presses);
+    var wanted = new ArrayList<JsonNode>();
+    for (int index = 0; index < beats.size(); index++) {
+      var beat = beats.get(index);
+      if (index == beats.size() - 1
+          || (index > 0 && beat.isDiscussed())
+          || HandoutPicture.isWaiting(page, scene, beat.millis())
+          || !Track.at(scene.path("calls"), beat.millis()).isEmpty()
+          || merges(scene, beat)
+          || merges(scene, beats.get(index + 1))) {
+        wanted.add(beat.presses.getLast());
+      }
+    }
+    int most = Math.clamp(MAX_CARDS / Math.max(1, scene.path("nodes").size()), 1, MAX_PICTURES);
+    int count = Math.min(most, wanted.size());
+    return new HandoutMoments(
+        IntStream.rangeClosed(1, count)
+            .mapToObj(it -> wanted.get(it * wanted.size() / count - 1))
+            .toList(),
+        wanted.size() - count);
+  }
+
+  static boolean is(JsonNode press, String kind) {
+    return press.path("kind").asString("").equals(kind);
+  }
+
+  private static List<Beat> beats(List<JsonNode> presses) {
+    var beats = new ArrayList<Beat>();
+    int first = 0;
+    for (int next = 1; next <= presses.size(); next++) {
+      if (next == presses.size()
+          || presses.get(next).path("hasSteps").asBoolean()
+          || (next > 1
+              && !presses.get(next).path("stage").equals(presses.get(first).path("stage")))) {
+        beats.add(new Beat(presses.subList(first, next)));
+        first = next;
+      }
+    }
+    return beats;
+  }
+
+  /// The page lingers where sides merge or a log is replayed. Both need the states before and
+  /// after.
+  private static boolean merges(JsonNode scene, Beat beat) {
+    return Track.changes(scene.path("lingers"), beat.fromMillis(), beat.millis());
+  }
+}

@@ -1,0 +1,264 @@
+package hearsay.ui.export.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The handout, as a student meets it on paper or in a viewer that runs no scripts.
+@Tag("long")
+class HandoutPageTest {
+  private static final String LECTURE =
+      """
+      title: Counting <b>likes</b> {{data}}
+      scene: Plan <img src=x>
+      board: 1.   Lose a <i>like</i>
+      say: See https://example.org/likes, and not javascript:alert(1).
+      scene: Two likes
+      rule versioned; nodes 2; manual off
+      ask: What will they <s>show</s>?
+      wrong: Two | Because both <a href="javascript:alert(2)">count</a>.
+      right: <u>One</u> | Because the states look the same.
+      note: Confidential vote
+      caption: Both click at once.
+      together n1 +1, n2 +1
+      say: They agree on 1.
+      board: on a message: keep the higher version
+      ask: And after another like?
+      right: Two | Since the version is new.
+      wrong: Three | Since the lost like returns.
+      n1+1
+      say: It is 2.
+      scene: Entries
+      rule pn; nodes 2; manual off
+      ask: What does a like change?
+      right: An entry | As each node has its own.
+      wrong: Nothing | As likes are ignored.
+      n1+1
+      say: It counts.
+      """;
+
+  /// The width of A4 within the margins, and 7 points, in CSS pixels.
+  private static final int PAPER_WIDTH = 695;
+
+  private static final double SEVEN_POINTS = 7 * 96 / 72.0;
+
+  @TempDir private Path directory;
+  @AutoClose private Browser browser;
+
+  @BeforeEach
+  void start() throws Exception {
+    browser = new Browser(directory);
+  }
+
+  @Test
+  void withoutScriptsThePageIsTheHandout() throws Exception {
+    read(browser.export(LECTURE));
+
+    assertThat(browser.shownText())
+        .containsSubsequence(
+            "Counting <b>likes</b> {{data}}",
+            "1.   Lose a <i>like</i>",
+            "Two likes",
+            "What will they <s>show</s>?",
+            "Both click at once.",
+            "They agree on 1.",
+            "keep the higher version",
+            "It is 2.")
+        .doesNotContain("Confidential");
+    assertThat(browser.value("document.querySelector('main').offsetHeight")).isEqualTo("0");
+  }
+
+  @Test
+  void theHandoutIsPrintedOnUprightPaperAndOnlyOnRequest() throws Exception {
+    browser.open(browser.export(LECTURE), "");
+    browser.value("(window.print = () => {}, byId('print-handout').click())");
+
+    // The text, the questions and the answers each begin a page.
+    var sizes = Pattern.compile("/MediaBox \\[([^]]*)]");
+    assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
+        .hasSize(3)
+        .containsOnly("0 0 612 792");
+    assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
+        .hasSize(Integer.parseInt(browser.value("presses.length")))
+        .containsOnly("0 0 960 540");
+  }
+
+  @Test
+  void questionsFollowTheTextAndTheirAnswersStandOnlyAtTheEnd() throws Exception {
+    read(browser.export(LECTURE));
+
+    assertThat(String.join(" ", texts("section:not(#answers)")))
+        .containsSubsequence("It counts.", "B: <u>One</u>")
+        .doesNotContain("Because", "Since", "As each", "✓", "✗");
+    assertThat(texts("section:last-of-type .answer"))
+        .satisfiesExactly(
+            it -> assertThat(it).containsSubsequence("1", "✗ A", "both", "✓ B", "look the same"),
+            it -> assertThat(it).containsSubsequence("2", "✓ A", "As each", "✗ B", "ignored"),
+            it -> assertThat(it).containsSubsequence("3", "✓ A", "is new", "✗ B", "returns"));
+    assertThat(each(".question", "it.querySelector('a').hash"))
+        .isEqualTo(each(".answer", "'#' + it.id"));
+    assertThat(each(".answer", "it.querySelector('a').hash"))
+        .isEqualTo(each(".question", "'#' + it.id"));
+  }
+
+  @Test
+  void aQuestionHasItsWordsBoardAndPictureButNotItsResult() throws Exception {
+    read(browser.export(LECTURE));
+
+    assertThat(texts("#question-3"))
+        .singleElement()
+        .asString()
+        .contains("Two likes", "Both click at once.", "keep the higher version", "another like?")
+        .doesNotContain("It is 2.");
+    assertThat(texts("#question-3 .value")).containsExactly("1", "1");
+  }
+
+  @Test
+  void webAddressesAreLinksAndAllElseStaysText() throws Exception {
+    read(browser.export(LECTURE));
+
+    assertThat(each("a:not([href^=\"#\"])", "it.href"))
+        .containsExactly("https://example.org/likes");
+    assertThat(texts(":is(img, i, u, s, h1 b)")).isEmpty();
+    assertThat(browser.shownText()).contains("javascript:alert(1)", "<a href=", "<img src=x>");
+  }
+
+  @Test
+  void aMessageIsPicturedWhileItWaitsOnALinkOrInABuffer() throws Exception {
+    read(
+        browser.export(
+            """
+            rule operations causal; names Paris Rome Oslo
+            caption: On a link.
+            Paris+10>m1; m1>Rome
+            caption: In a buffer.
+            Rome-10>m2; m2>Oslo; m2>Paris; drop m1 to Oslo
+            caption: Later.
+            Paris+1
+            """));
+
+    assertThat(pictured("On a link.", "text")).anyMatch(it -> it.contains("m1"));
+    assertThat(String.join(" ", pictured("In a buffer.", ".buffer text")))
+        .contains("m2", "V=(1, 1, 0)");
+  }
+
+  @Test
+  void sidesArePicturedBeforeAndAfterTheyMerge() throws Exception {
+    read(
+        browser.export(
+            """
+            rule or-set; names Phone Laptop; manual off
+            caption: Milk.
+            Phone+milk
+            caption: Apart.
+            split Phone | Laptop; together Phone -milk, Laptop +eggs
+            caption: Merged.
+            heal everything
+            caption: Later.
+            Phone+milk
+            """));
+
+    assertThat(texts(".caption")).containsExactly("Apart.", "Merged.", "Later.");
+    assertThat(pictured("Apart.", ".item.in .item-name")).contains("milk");
+    assertThat(pictured("Merged.", ".item.in .item-name")).containsExactly("eggs", "eggs");
+  }
+
+  @Test
+  void aRoundIsPicturedWithItsArrowsAndTheirKey() throws Exception {
+    read(
+        browser.export(
+            """
+            rule pn; nodes 25; seed 1; gossip push
+            n1+1
+            caption: A bold arrow.
+            round
+            manual off
+            """));
+
+    var bold = "line[stroke=\"#%06X\"]".formatted(PagePictures.PALETTE.spreading() & 0xFFFFFF);
+    assertThat(pictured("A bold arrow.", "svg:first-child > .dot " + bold)).hasSize(1);
+    assertThat(pictured("A bold arrow.", "figcaption .useful")).hasSize(1);
+  }
+
+  @Test
+  void aSceneRepeatsNoPicture() throws Exception {
+    read(browser.export("rule pn; nodes 2; manual off\nn1+1\nsay: One.\nwait 1s\nsay: Still."));
+
+    assertThat(texts("figure")).hasSize(1);
+    assertThat(browser.shownText()).containsSubsequence("One.", "Still.");
+  }
+
+  @Test
+  void aHugeSceneKeepsItsLastPictureAndSaysThatOthersAreLeftOut() throws Exception {
+    read(browser.export("rule pn; nodes 2; manual off\n" + "n1+1\nsay: More.\n".repeat(30)));
+
+    assertThat(texts("figure")).hasSize(HandoutMoments.MAX_PICTURES);
+    assertThat(texts("figure .value").getLast()).isEqualTo("30");
+    assertThat(texts("section > .status").getLast())
+        .endsWith(" " + (30 - HandoutMoments.MAX_PICTURES));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replicas", "gossip", "time", "inside"})
+  void aBundledLectureIsLegibleOnPaperAndOnAPhone(String name) throws Exception {
+    var page = browser.export(Path.of("assets/lectures", name + ".story"));
+    assertThat(Files.size(page)).isLessThan(1_000_000);
+    browser.resize(390, 664);
+    browser.open(page, "");
+    // axe-core needs scripts, so the page only looks as it does without them.
+    browser.value("document.documentElement.classList.remove('scripted')");
+    assertThat(browser.accessibilityViolations()).isEmpty();
+
+    read(page);
+    assertThat(browser.value("document.documentElement.scrollWidth <= innerWidth"))
+        .isEqualTo("true");
+
+    browser.resize(PAPER_WIDTH, 1000);
+    browser.value(
+        """
+        (document.documentElement.style.overflow = 'hidden',
+        [...document.styleSheets[0].cssRules].filter(it => it.media).forEach(({ media }) =>
+          media.mediaText = media.mediaText.replaceAll('screen', 'tv').replaceAll('print', 'all')))
+        """);
+    assertThat(each(".no-script", "String(it.checkVisibility())")).containsExactly("false");
+    assertThat(browser.textsSmallerThan(SEVEN_POINTS, "#handout")).isEmpty();
+  }
+
+  /// Opens a page without scripts. Shared parts become copies, so that selectors find them.
+  private void read(Path page) throws InterruptedException {
+    browser.disableScripts();
+    browser.open(page, "");
+    each("use", "String(it.replaceWith(document.querySelector(it.href.baseVal).cloneNode(true)))");
+  }
+
+  private List<String> each(String selector, String expression) throws InterruptedException {
+    return browser.list(
+        "[...document.querySelectorAll('#handout %s')].map(it => %s)"
+            .formatted(selector, expression));
+  }
+
+  private List<String> texts(String selector) throws InterruptedException {
+    return each(selector, "it.textContent");
+  }
+
+  /// Returns the texts of some elements in the picture that has a caption.
+  private List<String> pictured(String caption, String selector) throws InterruptedException {
+    return browser.list(
+        """
+        [...document.querySelectorAll('#handout .caption')].filter(it => it.textContent === '%s')
+          .flatMap(it => [...it.closest('.passage').querySelectorAll('figure %s')])
+          .map(it => it.textContent)
+        """
+            .formatted(caption, selector));
+  }
+}
