@@ -21,7 +21,7 @@ record HandoutFigure(List<Drawing> drawings, List<String> remarks, List<String> 
   /// Just over 7 points, in CSS pixels.
   private static final double SMALLEST_TEXT = 9.4;
 
-  private static final Pattern FONT_SIZE = Pattern.compile("font-size=\"([\\d.]+)\"");
+  private static final Pattern FONT_SIZE = Pattern.compile("font-size=[\"']([\\d.]+)");
   private static final Pattern TEXT = Pattern.compile(">([^<]+)<");
 
   /// One `svg` element.

@@ -26,6 +26,11 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
       return presses.getLast().path("time").asLong();
     }
 
+    /// A diagram needs no picture of each message, because its later pictures show them all.
+    boolean hasCards() {
+      return !presses.getLast().path("stage").asString().equals("diagram");
+    }
+
     /// A question with choices has a picture of its own, among the other questions.
     boolean isDiscussed() {
       return presses.stream()
@@ -41,7 +46,7 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
       var beat = beats.get(index);
       if (index == beats.size() - 1
           || (index > 0 && beat.isDiscussed())
-          || HandoutPicture.isWaiting(page, scene, beat.millis())
+          || (beat.hasCards() && HandoutPicture.isWaiting(page, scene, beat.millis()))
           || !Track.at(scene.path("calls"), beat.millis()).isEmpty()
           || merges(scene, beat)
           || merges(scene, beats.get(index + 1))) {

@@ -27,6 +27,9 @@ final class HandoutPicture {
   /// A chart's text would be legible in a smaller picture, but its curves would not.
   private static final double CHART_FONT = 13;
 
+  /// The height of a chart with its key on paper, in CSS pixels.
+  private static final double CHART_HEIGHT = 220;
+
   private final JsonNode page;
   private final JsonNode scene;
   private final StillCalls calls;
@@ -82,7 +85,8 @@ final class HandoutPicture {
   }
 
   /// A scene keeps one layout, so that its pictures can be compared. Of those that leave room for
-  /// words beside them, it is the lowest that shows nearly as much as any.
+  /// words beside them, it is the lowest that shows nearly as much as any. Beside a chart, it may
+  /// be as high as that.
   private int choose(JsonNode press) {
     record Candidate(int index, int width, double height, long detail) {}
     var list = layouts(press);
@@ -99,15 +103,17 @@ final class HandoutPicture {
           new Candidate(
               index,
               drawings.stream().mapToInt(Drawing::paperWidth).max().orElseThrow(),
-              drawings.stream().mapToDouble(Drawing::paperHeight).sum(),
+              drawings.stream().mapToDouble(Drawing::paperHeight).max().orElseThrow(),
               drawings.stream().mapToLong(Drawing::characters).sum()));
     }
     int narrowest = candidates.stream().mapToInt(Candidate::width).min().orElseThrow();
     candidates.removeIf(it -> it.width > Math.max(narrowest, HandoutFigure.COLUMN_WIDTH));
     long most = candidates.stream().mapToLong(Candidate::detail).max().orElseThrow();
+    boolean hasChart = Track.at(scene.path("charts"), times.getFirst()).has("picture");
+    double height = hasChart ? CHART_HEIGHT : 0;
     return candidates.stream()
         .filter(it -> it.detail >= ENOUGH_DETAIL * most)
-        .min(Comparator.comparingDouble(Candidate::height))
+        .min(Comparator.comparingDouble(it -> Math.abs(it.height - height)))
         .orElseThrow()
         .index;
   }
@@ -184,6 +190,12 @@ final class HandoutPicture {
         .flatMap(it -> Stream.of(it.path("style").asString().split(" ")))
         .filter(it -> areDiscs || !(it.equals("spreading") || it.equals("stopped")))
         .forEach(signs::add);
+    // A disc shows the round in which it heard in place of the value 1.
+    if (areDiscs
+        && cards(millis)
+            .anyMatch(it -> it.has("strength") && it.path("value").asString().equals("1"))) {
+      signs.add("round");
+    }
     Track.at(layout.path("links"), millis).path("faults").forEach(it -> signs.add(it.asString()));
     if (!layout.has("band")) {
       calls.kinds(millis).forEach(signs::add);
@@ -248,7 +260,7 @@ final class HandoutPicture {
     return Stream.of("layouts", "insides")
             .flatMap(it -> scene.path(it).valueStream())
             .anyMatch(it -> waits(it, millis).findAny().isPresent())
-        || faces.anyMatch(it -> markup(page, it).contains("class=\"operation\""));
+        || faces.anyMatch(it -> markup(page, it).contains("class='operation'"));
   }
 
   /// Returns the places of the messages that wait on links.

@@ -84,16 +84,16 @@ final class PageHandout {
       handout.addScene(
           scenes.path(index), calls.get(index), scenes.size() > 1 ? (index + 1) + ". " : "");
     }
+    var made = SvgSurface.escaped(Texts.of(PageHandout.class).get("made"));
     var start =
-        element("h1", "", SvgSurface.escaped(page.path("title").asString()))
+        element("p", "status made", made)
+            + element("h1", "", SvgSurface.escaped(page.path("title").asString()))
             + element("p", "status no-script", text("no_script"));
     if (!handout.questions.isEmpty()) {
       start += element("p", "status", link("questions", text("guide")));
       handout.addQuiz();
     }
-    var made = SvgSurface.escaped(Texts.of(PageHandout.class).get("made"));
-    return "<div role=\"main\">%s%s%s</div>"
-        .formatted(start, handout.html, element("p", "status made", made));
+    return "<div role=\"main\">%s%s</div>".formatted(start, handout.html);
   }
 
   private void addScene(JsonNode scene, StillCalls calls, String number) {
@@ -193,18 +193,24 @@ final class PageHandout {
           && passage.rest().isEmpty()
           && next.canShareRow()
           && next.lead().isEmpty()) {
-        var lead = passage.before.subList(0, Math.max(0, passage.before.size() - 1));
-        html.append(html(lead)).append("<div class=\"pair\">");
-        addPassage(passage, last(passage.before, 1), explained);
+        var attached =
+            last(passage.before, 2).stream().dropWhile(it -> it.style.isEmpty()).toList();
+        addLead(passage.before.subList(0, passage.before.size() - attached.size()));
+        html.append("<div class=\"pair\">");
+        addPassage(passage, attached, explained);
         addPassage(next, next.before, explained);
         html.append("</div>\n").append(html(next.rest()));
         index++;
       } else {
-        html.append(html(passage.lead()));
+        addLead(passage.lead());
         addPassage(passage, passage.attached(), explained);
         html.append(html(passage.rest()));
       }
     }
+  }
+
+  private void addLead(List<Words> words) {
+    html.append(element("div", "lead", html(words)));
   }
 
   private void addPassage(Passage passage, List<Words> before, Set<String> explained) {
@@ -257,7 +263,10 @@ final class PageHandout {
         "<div class=\"question passage%s\" id=\"question-%s\"><div>"
             .formatted(isBeside ? " beside" : "", number));
     html.append(
-        element("h3", "", text("question", number) + " " + element("small", "", question.scene)));
+        element(
+            "h3",
+            "",
+            text("question", number) + " " + element("small", "", "· " + question.scene)));
     html.append(question.context).append("</div>");
     question.figures.forEach(figure -> html.append(figure.html(shared, explained)));
     html.append("<div>")
