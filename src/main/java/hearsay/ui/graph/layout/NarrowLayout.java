@@ -33,7 +33,12 @@ public final class NarrowLayout {
   /// The most cards that have room for a badge and a version.
   private static final int MAX_FULL = 3;
 
-  /// Two cards stand in opposite corners, where their link is longest.
+  /// The length of an upright link that has room for two messages.
+  private static final double MESSAGES_ROOM = 110;
+
+  private static final Shape UPRIGHT = Shape.at(List.of(new Point(0.5, 0), new Point(0.5, 1)));
+
+  /// In a low area, two cards stand in opposite corners, where their link is longest.
   private static final Shape DIAGONAL = Shape.at(List.of(new Point(0, 0), new Point(1, 1)));
 
   /// For three cards that are too wide to stand side by side.
@@ -89,9 +94,12 @@ public final class NarrowLayout {
   private static Stream<CardPlan> together(
       CardMetrics size, Box free, List<String> names, ClusterSnapshot snapshot) {
     var usual = Shape.of(snapshot.topology().toLowerCase(Locale.ROOT), names.size());
+    boolean isUpright =
+        2 * size.width() + SHORTEST_LINK + 2 * MARGIN > free.width()
+            || 2 * (size.height() + REMARK) + MESSAGES_ROOM <= free.height();
     var shapes =
         switch (names.size()) {
-          case 2 -> Stream.of(DIAGONAL);
+          case 2 -> Stream.of(isUpright ? UPRIGHT : DIAGONAL);
           case 3 -> Stream.of(usual, ZIGZAG);
           default -> Stream.of(usual);
         };
