@@ -52,6 +52,9 @@ public final class PageExport {
           "nothing",
           "lost",
           "keys",
+          "replay",
+          "replay.key",
+          "progress",
           "made",
           "cut",
           "half",
@@ -77,6 +80,7 @@ public final class PageExport {
           "view.diagram",
           "pick",
           "pick.keys",
+          "pick.again",
           "pick.fixed",
           "pick.yours",
           "pick.right",
@@ -85,6 +89,10 @@ public final class PageExport {
           "end",
           "score",
           "score.total",
+          "score.predicted",
+          "score.surprise",
+          "score.retry",
+          "score.clear",
           "score.missed",
           "score.skipped");
   private static final List<String> SCRIPTS =
@@ -97,10 +105,13 @@ public final class PageExport {
           "graph",
           "charts",
           "board",
+          "answers",
           "quiz",
+          "score",
           "words",
           "slide",
-          "page");
+          "page",
+          "keys");
 
   /// A placeholder in `page.html`.
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");

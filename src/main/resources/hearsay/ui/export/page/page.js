@@ -13,15 +13,31 @@ const stageOf = it => (it.scene.canSwitch && it.stage === chosen.instead ? chose
 
 // The longest that a press takes to play, in milliseconds.
 const LONGEST_PRESS = 15000;
+// The time from which a press shows its progress and a button to replay it, in milliseconds.
+const LONG_PRESS = 1500;
+
+const isLong = it => data.isStory && it.hasSteps && it.quiet - it.from >= LONG_PRESS;
+const following = () =>
+  retried.length ? presses.slice(press.index + 1).find(isRetried) : presses[press.index + 1];
+
+function keyHint() {
+  const letters = canPick() && filled(say['pick.keys'], questionOf(press).choices.at(-1).letter);
+  const again = !byId('replay').hidden && say['replay.key'];
+  return [say.keys, letters, again].filter(Boolean).join(' · ');
+}
 
 function show() {
-  const isLast = press === presses.at(-1);
+  const isLast = !following();
   byId('view').hidden = !press.scene.canSwitch || press.stage === 'inside';
   if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
-  drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
-  byId('score').hidden = !isEndShown;
+  score.hidden = !isEndShown;
   message.inert = isEndShown;
-  byId('main').inert = isEndShown && questions.length > 0;
+  byId('main').inert = byId('legend').inert = isEndShown && questions.length > 0;
+  drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
+  byId('replay').hidden = isEndShown || !isLong(press);
+  byId('progress').hidden = !motion || !isLong(press);
+  if (motion && isLong(press))
+    byId('progress').value = (time - press.from) / (press.quiet - press.from);
   byId('back').setAttribute('aria-disabled', press.index === 0 && !isEndShown);
   byId('next').setAttribute(
     'aria-disabled',
@@ -29,10 +45,7 @@ function show() {
   );
   if (isNew(byId('next'), isLast))
     byId('next').textContent = isLast && questions.length ? say.score : say.next;
-  const pickKeys = canPick()
-    ? ' · ' + filled(say['pick.keys'], questionOf(press).choices.length)
-    : '';
-  byId('keys').textContent = `${say.keys}${pickKeys}\n${say.made}`;
+  byId('keys').textContent = `${keyHint()}\n${say.made}`;
   if (isNew(byId('scenes'), scene.index)) byId('scenes').selectedIndex = scene.index;
   if (!data.isStory) {
     if (isNew(byId('play'), !motion)) byId('play').textContent = motion ? say.pause : say.play;
@@ -46,9 +59,6 @@ function show() {
   const spoken = isEndShown ? describeEnd() : describePress();
   if (isNew(byId('spoken'), spoken)) byId('spoken').textContent = spoken;
 }
-
-const describeEnd = () =>
-  sentences([...byId('score').querySelectorAll('#end, h2')].map(it => it.textContent));
 
 function describePress() {
   const isNewBoard = boardText(press) !== boardText(presses[press.index - 1] ?? { scene });
@@ -79,18 +89,25 @@ function jump(moment, next = null) {
 
 function setAddress(fragment) {
   try {
-    history.replaceState({ answers }, '', location.href.split('#')[0] + '#' + fragment);
+    history.replaceState(null, '', location.href.split('#')[0] + '#' + fragment);
   } catch {
     // A sandboxed frame may not change its address, and Safari limits how often any page does.
   }
 }
 
+const playPress = target =>
+  jump(target.from, {
+    until: target.quiet,
+    speed: Math.max(1, (target.quiet - target.from) / LONGEST_PRESS),
+    then: () => jump(target.time),
+  });
+
 function goTo(index, isPlayed = false) {
-  const target = presses[Math.min(presses.length - 1, Math.max(0, index))],
-    rest = () => jump(target.time);
+  const target = presses[Math.min(presses.length - 1, Math.max(0, index))];
   scene = target.scene;
   isEndShown = false;
-  fixAnswersBefore(target);
+  if (!isRetried(target)) retried = [];
+  settleBefore(target);
   setAddress('step=' + target.index);
   if (
     !isPlayed ||
@@ -98,14 +115,12 @@ function goTo(index, isPlayed = false) {
     (data.isStory && !target.hasSteps) ||
     matchMedia('(prefers-reduced-motion: reduce)').matches
   )
-    rest();
-  else
-    jump(target.from, {
-      until: target.quiet,
-      speed: Math.max(1, (target.quiet - target.from) / LONGEST_PRESS),
-      then: rest,
-    });
+    jump(target.time);
+  else playPress(target);
 }
+
+// It plays even with reduced motion, because the reader has asked for it.
+const replay = () => !isEndShown && press.hasSteps && playPress(press);
 
 function stopAt(moment) {
   jump(moment);
@@ -113,25 +128,39 @@ function stopAt(moment) {
 }
 
 function goToEnd() {
-  goTo(Infinity);
+  scene = data.scenes.at(-1);
+  retried = [];
   fixPicks();
   fillEnd();
   isEndShown = true;
   setAddress(questions.length ? 'score' : 'end');
-  show();
+  jump(presses.at(-1).time);
+  score.scrollTop = 0;
 }
 
-const canPick = () => !isEndShown && questionOf(press) && !answerTo(questionOf(press)).isFixed;
+const canPick = () =>
+  !isEndShown && questionOf(press) && !press.isRevealed && !answerTo(questionOf(press)).isFixed;
 
 function pick(index) {
   if (!canPick() || index >= questionOf(press).choices.length) return;
   answerTo(questionOf(press)).pick = index;
-  goTo(press.index);
+  show();
 }
 
-const next = () =>
-  press === presses.at(-1) && data.isStory ? goToEnd() : goTo(press.index + 1, true);
-const back = () => goTo(isEndShown ? press.index : press.index - 1);
+function next() {
+  if (isEndShown) return;
+  if (following()) goTo(following().index, true);
+  else if (data.isStory) goToEnd();
+  else goTo(press.index);
+}
+
+function back() {
+  if (!retried.length) return goTo(isEndShown ? press.index : press.index - 1);
+  const previous = presses.slice(0, press.index).findLast(isRetried);
+  if (previous) goTo(previous.index);
+  else goToEnd();
+}
+
 const play = () =>
   motion
     ? stopAt(time)
@@ -140,7 +169,6 @@ const play = () =>
         speed: 1,
         then: () => stopAt(scene.end),
       });
-const blank = () => document.body.classList.add('blank');
 const toggleTheme = () => document.documentElement.classList.toggle('dark');
 
 // Chooses what the printer gets. Unless the reader asks for the handout, it gets slides.
@@ -152,51 +180,6 @@ function setPaper(form) {
 function printAs(form) {
   setPaper(form);
   print();
-}
-
-const toggleFullScreen = () =>
-  document.fullscreenElement
-    ? document.exitFullscreen()
-    : document.fullscreenEnabled && document.documentElement.requestFullscreen();
-const KEYS = {
-  PageDown: next,
-  ArrowRight: next,
-  ArrowDown: next,
-  PageUp: back,
-  ArrowLeft: back,
-  ArrowUp: back,
-  ' ': data.isStory ? next : play,
-  Home: () => goTo(0),
-  End: () => goTo(Infinity),
-  b: blank,
-  '.': blank,
-  d: toggleTheme,
-  f: toggleFullScreen,
-};
-// Digits pick, because the letters B and D are taken.
-if (questions.length) for (const digit of [1, 2, 3, 4, 5]) KEYS[digit] = () => pick(digit - 1);
-
-// Whether the control that has the focus needs a key. None needs Page Down or Page Up.
-function isOwnKey({ key, target }) {
-  if (target.matches('button')) return key === ' ';
-  if (target.matches('select')) return /^(ArrowUp|ArrowDown|Home|End)$/.test(key);
-  return target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
-}
-
-// Whether the reader is moving through a closed list with the arrow keys. Any other choice from a
-// list returns the keys to the page.
-let isBrowsing = false;
-
-function onKey(event) {
-  isBrowsing = isOwnKey(event) && !event.altKey;
-  const action = KEYS[event.key.length === 1 ? event.key.toLowerCase() : event.key],
-    isBlank = document.body.classList.contains('blank');
-  if (event.ctrlKey || event.altKey || event.metaKey || (!isBlank && (!action || isOwnKey(event))))
-    return;
-  event.preventDefault();
-  if (event.repeat) return; // a key that is held too long must not give an answer away
-  if (isBlank) document.body.classList.remove('blank');
-  else action();
 }
 
 // The address names a press, as in #step=7, the end or the score, or a time of a recording, as in
@@ -232,9 +215,13 @@ for (const [id, key] of [
   ['theme', 'theme'],
   ['scenes', 'scenes'],
   ['view', 'view'],
+  ['replay', 'replay'],
+  ['progress', 'progress'],
 ])
   byId(id).setAttribute('aria-label', (byId(id).title = say[key]));
 byId('keys').hidden = !data.isStory;
+for (const home of onwardLinks('a[rel~="home"]'))
+  byId('title').before(Object.assign(home, { id: 'home', textContent: 'Hearsay' }));
 Object.assign(byId('moment'), {
   min: scene.begin,
   max: scene.end,
@@ -264,6 +251,7 @@ for (const [id, action] of Object.entries({
   back,
   next,
   play,
+  replay,
   theme: toggleTheme,
   print: () => printAs('slides'),
   'print-handout': () => printAs('handout'),
@@ -271,12 +259,6 @@ for (const [id, action] of Object.entries({
   byId(id).onclick = action;
 byId('choices').onclick = ({ target }) =>
   target.closest('button') && pick(Number(target.closest('button').value));
-// In a frame that has its page inline, a link would lead to the page around it.
-byId('score').onclick = event => {
-  if (!event.target.matches('a')) return;
-  event.preventDefault();
-  goTo(Number(event.target.hash.split('=')[1]));
-};
 // After a click, Space must not repeat that button.
 slide.onclick = event => event.detail && event.target.closest('button')?.blur();
 
@@ -286,13 +268,6 @@ darkMode.onchange = () =>
   isNew(darkMode, darkMode.matches) &&
   document.documentElement.classList.toggle('dark', darkMode.matches);
 darkMode.onchange();
-addEventListener('keydown', onKey);
-addEventListener('keyup', () => (isBrowsing = false));
-addEventListener(
-  'change',
-  ({ target }) => target.matches('select') && !isBrowsing && target.blur(),
-);
-addEventListener('click', () => document.body.classList.remove('blank'));
 addEventListener('hashchange', followAddress);
 addEventListener('beforeprint', () => {
   fixPicks();
@@ -308,3 +283,5 @@ addEventListener('afterprint', () => {
 addEventListener('resize', show);
 setPaper('slides');
 followAddress();
+resumeBefore(press);
+show();

@@ -130,6 +130,40 @@ class PagePlayerTest {
     assertThat(browser.texts(".below").getLast()).startsWith("waiting");
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, light", "false, dark"})
+  void aLongExperimentCanBeReplayedAndShowsItsProgressWithoutMovingAnything(
+      boolean isByTouch, String colours) throws Exception {
+    var places = "JSON.stringify([graph, message].map(it => it.getBoundingClientRect()))";
+    browser.resize(isByTouch ? 390 : 1280, 664);
+    browser.prefer("reduce", colours);
+    browser.open(
+        browser.export(
+            "nodes 3; consistency majority; manual off; isolate n3\ncaption: Wait.\nn3+1"),
+        "");
+    assertThat(browser.texts("#replay, #progress")).isEmpty();
+    browser.press("End");
+    assertThat(browser.texts("#progress")).isEmpty();
+    var atRest = browser.value(places);
+
+    browser.value("byId('speed').selectedOptions[0].value = 0"); // holds the clock
+    if (isByTouch) {
+      browser.tap("#replay");
+    } else {
+      browser.press("r");
+    }
+    assertThat(browser.value("byId('progress').value")).isEqualTo("0");
+    browser.value("jump((press.from + press.quiet) / 2, motion)");
+    assertThat(browser.value("byId('progress').checkVisibility() && byId('progress').value"))
+        .isEqualTo("0.5");
+    assertThat(browser.value(places)).isEqualTo(atRest);
+    assertThat(browser.accessibilityViolations()).isEmpty();
+
+    browser.value("byId('speed').value = 16");
+    browser.await("byId('progress').hidden", "true");
+    assertThat(browser.texts(".below")).contains("outcome unknown");
+  }
+
   @Test
   void theDiagramHasItsLabelsAndNothingOfLaterPresses() throws Exception {
     var story = Path.of("assets/exercises/lamport.story");

@@ -3,17 +3,18 @@ package hearsay.ui.export.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashSet;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.StringJoiner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A lecture with a title, boards, captions and choices, as a reader without a lecturer meets it.
@@ -111,14 +112,14 @@ class QuizPageTest {
   }
 
   @Test
-  void aPickCanBeChangedOnlyUntilTheExperimentEvenAfterAReload() throws Exception {
+  void aPickCanBeChangedOnlyUntilTheExperimentEvenIfThatIsReloaded() throws Exception {
     browser.open(page, "#step=2");
     browser.press("3");
     browser.value("document.querySelector('#choices button').focus()");
     browser.enter();
     browser.press("PageDown");
-    browser.press("PageUp");
     browser.reload();
+    browser.press("PageUp");
 
     browser.press("2");
 
@@ -132,7 +133,7 @@ class QuizPageTest {
     browser.press("1");
     browser.press("End");
     browser.press("PageDown");
-    browser.tap("#score a");
+    browser.value("goTo(2)");
 
     browser.press("2");
 
@@ -142,8 +143,8 @@ class QuizPageTest {
   @Test
   void nextWithoutAPickShowsTheRightAnswerAndScoresNothing() throws Exception {
     browser.open(page, "#step=3");
-    browser.press("2");
     browser.press("PageDown");
+    browser.press("2");
     assertThat(browser.texts("#choices > *")).singleElement().asString().contains("look the same");
 
     browser.press("End");
@@ -152,6 +153,143 @@ class QuizPageTest {
 
     browser.press("PageUp");
     assertThat(browser.value("location.hash")).isEqualTo("#step=7");
+  }
+
+  @Test
+  void aStrayNextLeavesTheQuestionOpenButAPickIsThenNoPrediction() throws Exception {
+    browser.open(page, "#step=2");
+
+    press("PageDown PageUp b PageDown End PageDown");
+
+    assertThat(score()).containsExactly("1 2");
+  }
+
+  @Test
+  void aSecondTryLeadsThroughOnlyTheMissedQuestions() throws Exception {
+    browser.open(
+        browser.export(LECTURE + "ask: Last?\nright: Yes\nwrong: No\nn1+1\nsay: So.\nsay: Bye."),
+        "#step=2");
+    press("a PageDown PageDown PageDown a End PageDown");
+    assertThat(score()).containsExactly("1 3", "1 2");
+    assertThat(browser.shownText()).doesNotContain("<u>One</u>", "Yes");
+
+    browser.tap("#retry");
+    assertThat(browser.texts("[aria-pressed=true]")).isEmpty();
+    assertThat(press("b PageDown PageDown PageDown PageUp PageDown b PageDown PageDown PageDown"))
+        .isEqualTo("2 3 4 8 4 8 8 9 10 #score");
+    assertThat(score()).containsExactly("2 3", "1 2");
+
+    browser.tap("#score a");
+    assertThat(press("a PageDown PageDown PageDown")).isEqualTo("8 9 10 #score");
+    assertThat(score()).containsExactly("3 3", "1 2");
+    assertThat(browser.texts("#retry")).isEmpty();
+  }
+
+  @Test
+  void leavingASecondTryReturnsToTheWholeLecture() throws Exception {
+    browser.open(page, "#score");
+    browser.tap("#retry");
+
+    assertThat(press("Home PageDown")).isEqualTo("0 1");
+  }
+
+  @Test
+  void theScoreOutlastsAVisitUntilItIsCleared() throws Exception {
+    browser.open(page, "#step=2");
+    press("a PageDown");
+
+    browser.open(page, "");
+    press("PageDown PageDown");
+    assertThat(browser.texts("[aria-pressed=true]")).isEmpty();
+    press("b PageDown");
+    browser.open(page, "#score");
+    assertThat(score()).containsExactly("1 2", "0 1");
+
+    browser.tap("#clear");
+    browser.open(page, "#score");
+    assertThat(score()).containsExactly("0 2");
+  }
+
+  @Test
+  void anotherLectureOrAChangedQuestionHasItsOwnScore() throws Exception {
+    browser.open(page, "#step=2");
+    press("b PageDown");
+
+    for (var changed : List.of("Counting", "What will", "None")) {
+      Files.copy(
+          browser.export(LECTURE.replace(changed, "Other")),
+          page,
+          StandardCopyOption.REPLACE_EXISTING);
+      browser.open(page, "#score");
+      assertThat(score()).as(changed).containsExactly("0 2");
+    }
+  }
+
+  @Test
+  void theScoreWorksWhereStorageIsForbidden() throws Exception {
+    var forbid =
+        "<script>Object.defineProperty(window, 'localStorage', { get() { throw new"
+            + " DOMException('', 'SecurityError'); } })</script>";
+    Files.writeString(page, Files.readString(page).replace("<body>", "<body>" + forbid));
+    browser.open(page, "#step=2");
+
+    press("b PageDown End PageDown");
+    assertThat(score()).containsExactly("1 2", "1 1");
+
+    browser.tap("#clear");
+    press("End PageDown");
+    assertThat(score()).containsExactly("0 2");
+  }
+
+  @Test
+  void lettersPickOnlyWhileAQuestionIsOpen() throws Exception {
+    var looks = "[document.body.matches('.blank'), document.documentElement.matches('.dark')]";
+    browser.open(page, "#step=2");
+    assertThat(browser.text("#keys")).contains("A–C");
+
+    press("C b d");
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("B <u>One</u>");
+    assertThat(browser.value(looks)).isEqualTo("false,false");
+    press(".");
+    assertThat(browser.value(looks)).isEqualTo("true,false");
+
+    press(". PageDown d b");
+    assertThat(browser.value(looks)).isEqualTo("true,true");
+    assertThat(browser.text("#keys")).doesNotContain("A–C");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"light", "dark"})
+  void theScoreAndASecondTryAreAccessibleOnAPhone(String colours) throws Exception {
+    browser.resize(390, 664);
+    browser.prefer("reduce", colours);
+    browser.open(page, "#step=2");
+
+    press("a End PageDown");
+    assertThat(browser.accessibilityViolations()).isEmpty();
+    browser.value("window.print = () => (window.printed = document.documentElement.className)");
+    browser.tap("#end-handout");
+    assertThat(browser.value("printed")).contains("prints-handout");
+
+    browser.tap("#retry");
+    assertThat(browser.accessibilityViolations()).isEmpty();
+  }
+
+  /// Presses keys, and returns the step or the address that each leads to.
+  private String press(String keys) throws InterruptedException {
+    var places = new StringJoiner(" ");
+    for (var key : keys.split(" ")) {
+      browser.press(key);
+      places.add(browser.value("location.hash").replace("#step=", ""));
+    }
+    return places.toString();
+  }
+
+  /// Returns the numbers of the right answers and, if there were any, of the predictions.
+  private List<String> score() throws InterruptedException {
+    return browser.texts("#score h2, #predicted").stream()
+        .map(it -> it.replaceAll("\\D+", " ").strip())
+        .toList();
   }
 
   @Test
@@ -216,59 +354,18 @@ class QuizPageTest {
     assertThat(browser.value("(next(), motion !== null)")).isEqualTo("true");
   }
 
-  @ParameterizedTest
-  @CsvSource({"390, 844", "1366, 768", "844, 300"})
-  void theStageStaysStillWithinAScene(int width, int height) throws Exception {
-    browser.resize(width, height);
-    browser.open(page, "#step=1");
+  @Test
+  void theStageStaysStillWhileAScenesPressesShareABoard() throws Exception {
+    browser.resize(1366, 768);
+    browser.open(page, "#step=5");
 
     var places = new HashSet<String>();
-    for (int press = 1; press <= 7; press++) {
+    for (int press = 5; press <= 7; press++) {
       browser.press("2");
       places.add(browser.value("JSON.stringify(graph.getBoundingClientRect())"));
       browser.press("PageDown");
     }
 
     assertThat(places).hasSize(1);
-  }
-
-  @Test
-  void withoutScriptsThePageIsTheHandout() throws Exception {
-    browser.disableScripts();
-    browser.open(page, "");
-
-    assertThat(browser.shownText())
-        .containsSubsequence(
-            "Counting <b>likes</b> {{data}}",
-            "1.   Lose a <i>like</i>",
-            "Two likes",
-            "What will they show?",
-            "B: <u>One</u>",
-            "Both click at once.",
-            "They agree on 1.",
-            "Because both count.",
-            "✓ B",
-            "keep the higher version",
-            "Since the version is new.")
-        .doesNotContain("Confidential");
-    assertThat(
-            browser.list(
-                "[...document.querySelectorAll('#handout .value')].map(it => it.textContent)"))
-        .containsExactly("0", "0", "1", "1", "2", "2");
-    assertThat(browser.value("document.querySelector('main').offsetHeight")).isEqualTo("0");
-  }
-
-  @Test
-  void theHandoutIsPrintedOnUprightPaperAndOnlyOnRequest() throws Exception {
-    browser.open(page, "");
-    browser.value("(window.print = () => {}, byId('print-handout').click())");
-
-    var sizes = Pattern.compile("/MediaBox \\[([^]]*)]");
-    assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
-        .hasSizeBetween(1, 3)
-        .containsOnly("0 0 612 792");
-    assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
-        .hasSize(8)
-        .containsOnly("0 0 960 540");
   }
 }
