@@ -30,6 +30,7 @@ jobs:
     timeout-minutes: 20
     permissions:
       contents: read
+      pages: read
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -39,8 +40,10 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
-      - name: list the files of the latest release, if there is one
+      - name: find the site's address, and the files of the latest release if there is one
         run: |
+          address=$(gh api "repos/$GH_REPO/pages" --jq .html_url)
+          echo "ADDRESS=$address" >>"$GITHUB_ENV"
           tag=$(gh release list --json tagName,isLatest --jq '.[] | select(.isLatest) | .tagName')
           if [ -n "$tag" ]; then
             files=$(gh release view "$tag" --json assets --jq '[.assets[].url] | join(" ")')
@@ -49,7 +52,7 @@ jobs:
         env:
           GH_REPO: ${{ github.repository }}
           GH_TOKEN: ${{ github.token }}
-      - run: ./mvnw -B -ntp -Psite verify "-Dsite=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY ${FILES-}"
+      - run: ./mvnw -B -ntp -Psite verify "-Dsite=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY ${FILES-} --address=$ADDRESS"
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
           path: target/pages

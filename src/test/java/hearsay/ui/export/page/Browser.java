@@ -100,13 +100,27 @@ final class Browser implements AutoCloseable {
 
   /// Touches the middle of an element.
   void tap(String selector) throws InterruptedException {
+    tap("window", selector);
+  }
+
+  /// Touches the middle of an element in the page's first frame, which has the page's origin.
+  void tapInFrame(String selector) throws InterruptedException {
+    tap("frames[0]", selector);
+  }
+
+  private void tap(String window, String selector) throws InterruptedException {
     var middle =
         list(
-            "(it => [it.x + it.width / 2, it.y + it.height / 2].map(String))(document.querySelector('%s').getBoundingClientRect())"
-                .formatted(selector));
-    value(
-        "(window.isTapped = false, addEventListener('click', () => isTapped = true, {once:"
-            + " true}))");
+            """
+            (view => {
+              const { x, y, width, height } = view.document.querySelector('%s').getBoundingClientRect();
+              const frame = view.frameElement?.getBoundingClientRect() ?? { x: 0, y: 0 };
+              window.isTapping = true;
+              view.addEventListener('click', () => (isTapping = false), { once: true });
+              return [frame.x + x + width / 2, frame.y + y + height / 2].map(String);
+            })(%s)
+            """
+                .formatted(selector, window));
     var touch = Json.object().put("type", "touchStart");
     touch
         .putArray("touchPoints")
@@ -116,7 +130,7 @@ final class Browser implements AutoCloseable {
     chromium.call("Input.dispatchTouchEvent", touch);
     touch.put("type", "touchEnd").putArray("touchPoints");
     chromium.call("Input.dispatchTouchEvent", touch);
-    await("isTapped", "true");
+    await("!window.isTapping", "true"); // a link may have replaced the window
   }
 
   void reload() throws InterruptedException {
@@ -184,7 +198,7 @@ final class Browser implements AutoCloseable {
             .formatted(selector, pixels));
   }
 
-  /// Returns what axe-core finds wrong with the page as it is shown.
+  /// Returns what axe-core finds wrong with the page and its frames as they are shown.
   List<String> accessibilityViolations() throws IOException, InterruptedException {
     if (value("typeof axe").equals("undefined")) {
       try (var axe = ClassLoader.getSystemResourceAsStream("axe.min.js")) {
@@ -194,7 +208,12 @@ final class Browser implements AutoCloseable {
     }
     value(
         """
-        (window.violations = null, axe.run({ iframes: false, preload: false }).then(result =>
+        Array.from(frames).filter(it => !it.axe).forEach(({ document }) =>
+          document.head.append(Object.assign(document.createElement('script'), { text: axe.source })))
+        """);
+    value(
+        """
+        (window.violations = null, axe.run({ preload: false }).then(result =>
           violations = result.violations.flatMap(rule => rule.nodes.map(it => `${rule.id}: ${it.html}`))))
         """);
     await("violations !== null", "true");
