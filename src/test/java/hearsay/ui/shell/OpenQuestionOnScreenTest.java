@@ -82,7 +82,7 @@ class OpenQuestionOnScreenTest {
     lab.run(lessons::toggle);
     assertThat(lab.onFx(() -> lessons.isOpen() && !lessons.isPlaying())).isTrue();
     assertThat(lab.onFx(lab.viewModel().selection()::canAnalyse)).isFalse();
-    untilVectorsShown(false);
+    untilGraphShown(false);
 
     lab.run(lessons::close);
     assertThat(lab.onFx(lab.viewModel().selection()::canAnalyse)).isTrue();
@@ -120,12 +120,12 @@ class OpenQuestionOnScreenTest {
   }
 
   @Test
-  void cardsHideTheirVersionVectors() {
-    untilVectorsShown(true);
+  void theGraphAndItsVersionVectorsAreHidden() {
+    untilGraphShown(true);
     ask();
-    untilVectorsShown(false);
+    untilGraphShown(false);
     answer();
-    untilVectorsShown(true);
+    untilGraphShown(true);
   }
 
   @Test
@@ -170,12 +170,14 @@ class OpenQuestionOnScreenTest {
         : Stream.empty();
   }
 
-  /// Brings back the graph and waits for its cards.
-  private void untilVectorsShown(boolean isShown) {
+  /// Chooses the graph, and waits for its cards or for the notice that takes their place.
+  private void untilGraphShown(boolean isShown) {
     lab.until(
         () -> {
           lab.viewModel().appearance().stageProperty().set(StageView.GRAPH);
-          return lab.isShown("#node-n1") && lab.isShown(".vector-entry") == isShown;
+          return lab.isShown("#graphHiddenByQuestion") != isShown
+              && lab.isShown("#node-n1") == isShown
+              && lab.isShown(".vector-entry") == isShown;
         });
   }
 
