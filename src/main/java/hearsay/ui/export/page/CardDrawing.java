@@ -17,10 +17,10 @@ final class CardDrawing {
   private static final Texts NODE = Texts.of(CardModel.class, "node");
   private static final Texts STATE = Texts.of(CardContent.class, "state");
 
-  /// The least diameter of a disc that has room for a name. `graph.js` has it too.
+  /// The least diameter of a disc that has room for a name. `cards.js` has it too.
   private static final double NAMED_DISC = 36;
 
-  /// The largest font size of the remarks above and below a card. `graph.js` has it too.
+  /// The largest font size of the remarks above and below a card. `cards.js` has it too.
   private static final double LARGEST_REMARK = 22;
 
   /// What all cards of a layout have in common.
@@ -196,13 +196,17 @@ final class CardDrawing {
       // Without a title, the line below the name has the card's whole width.
       double x = hasTitle ? left + room / 2 : width / 2;
       double y = ((hasTitle ? top : top + header) + height) / 2;
-      svg.write(state.emptied(), "emptied warning", x, y, 1.2 * em, hasTitle ? room : width);
+      if (svg.fits(state.emptied(), hasTitle ? room : width)) {
+        svg.write(state.emptied(), "emptied warning", x, y, 1.2 * em, hasTitle ? room : width);
+      }
       return;
     }
-    double floor = height - RowDrawing.LINE * small - pad / 2;
-    double size = Math.min(3 * em, 1.1 * (floor - top));
     double half = Math.max(room, Math.min(labelsWidth, width - 2 * pad)) / 2;
-    var figures = List.of(state.value(), state.version().substring(1));
+    // Without labels, the version keeps its letter.
+    boolean hasLabels = labels.stream().allMatch(it -> svg.fits(it, half));
+    double floor = height - (hasLabels ? RowDrawing.LINE * small : 0) - pad / 2;
+    double size = Math.min(3 * em, 1.1 * (floor - top));
+    var figures = List.of(state.value(), state.version().substring(hasLabels ? 1 : 0));
     for (int place = 0; place < 2; place++) {
       double x = width - pad - (1.5 - place) * half;
       var figure = figures.get(place);
@@ -212,7 +216,9 @@ final class CardDrawing {
           x,
           (top + floor) / 2,
           svg.size(figure, size, 0.45 * room));
-      svg.write(labels.get(place), "label", x, floor + 0.55 * small, small, half);
+      if (hasLabels) {
+        svg.write(labels.get(place), "label", x, floor + 0.55 * small, small, half);
+      }
     }
   }
 

@@ -64,10 +64,11 @@ record HandoutFigure(List<Drawing> drawings, List<String> remarks, List<String> 
     }
 
     private String html(Shared shared) {
-      return ("<div style=\"--width:%spx\"><svg viewBox=\"%s %s %s %s\" role=\"img\""
+      return ("<div style=\"--width:%spx\"><svg class=\"%s\" viewBox=\"%s %s %s %s\" role=\"img\""
               + " aria-label=\"%s\">%s</svg>%s</div>")
           .formatted(
               paperWidth(),
+              style,
               Math.round(view.x()),
               Math.round(view.y()),
               Math.round(view.width()),

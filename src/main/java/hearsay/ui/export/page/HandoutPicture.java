@@ -77,7 +77,7 @@ final class HandoutPicture {
     if (chart.has("picture") && !stage.equals("inside")) {
       drawings.add(chart(chart));
     }
-    return new HandoutFigure(drawings, remarks, HandoutKey.entries(signs, page.path("texts")));
+    return new HandoutFigure(drawings, remarks, PageLegend.entries(signs, page.path("texts")));
   }
 
   private static String layouts(JsonNode press) {
@@ -213,7 +213,7 @@ final class HandoutPicture {
     var view = new Box(0, top, picture.path("width").asDouble(), bottom - top);
     // A short diagram fills its column.
     double font = Math.min(PageDiagram.EM, HandoutFigure.fontToFillColumn(view));
-    return Drawing.of("", view, font, label, List.of(markup(picture.path("index"))));
+    return Drawing.of("diagram", view, font, label, List.of(markup(picture.path("index"))));
   }
 
   private Drawing chart(JsonNode chart) {

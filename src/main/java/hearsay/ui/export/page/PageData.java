@@ -356,7 +356,7 @@ final class PageData {
 
   private ObjectNode layout(Box area, NavigableMap<Long, CardPlan> plans, boolean isInside) {
     var form = CardForm.of(shown);
-    var layout = graph.json(area, plans, form, nodes.values(), pictures);
+    var layout = graph.json(area, plans, nodes.values(), pictures);
     var written = layout.withArrayProperty("plans").iterator();
     plans.values().stream()
         .distinct()

@@ -61,8 +61,6 @@ public final class PageExport {
           "worn",
           "slowed",
           "reply",
-          "buffer",
-          "more",
           "buffered",
           "released",
           "behind",
@@ -133,6 +131,7 @@ public final class PageExport {
         .put("language", Language.current().toLanguageTag());
     page.put("travel", PageWaits.TRAVEL_MILLIS).put("diagramEm", PageDiagram.EM);
     page.put("addressPattern", LinkedText.ADDRESS.pattern());
+    PageLegend.writeTo(page);
     var texts = page.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));
     texts.put("spreading", GossipRole.SPREADING.text()).put("stopped", GossipRole.STOPPED.text());

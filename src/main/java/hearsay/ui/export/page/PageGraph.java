@@ -24,7 +24,6 @@ import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.merge.MergePainter;
 import hearsay.ui.graph.merge.NarrowMerge;
-import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GraphDescription;
@@ -240,11 +239,7 @@ final class PageGraph {
   }
 
   ObjectNode json(
-      Box area,
-      NavigableMap<Long, CardPlan> plans,
-      CardForm form,
-      List<String> nodes,
-      PagePictures pictures) {
+      Box area, NavigableMap<Long, CardPlan> plans, List<String> nodes, PagePictures pictures) {
     var distinct = new Pool<CardPlan>();
     var shown = new Track();
     plans.forEach((millis, plan) -> shown.set(millis, distinct.indexOf(plan)));
@@ -261,19 +256,15 @@ final class PageGraph {
     var layout = PageJson.object();
     layout.put("width", area.width()).put("height", area.height());
     var list = layout.putArray("plans");
-    distinct.values().forEach(plan -> write(list.addObject(), plan, form, nodes));
+    distinct.values().forEach(plan -> write(list.addObject(), plan, nodes));
     return layout.putPOJO("plan", shown.json()).putPOJO("links", links.json());
   }
 
-  private static void write(ObjectNode json, CardPlan plan, CardForm form, List<String> nodes) {
+  private static void write(ObjectNode json, CardPlan plan, List<String> nodes) {
     var metrics = plan.metrics();
-    var hasBuffer = form == CardForm.BUFFER && metrics.size() != CardSize.DOT;
-    json.put("card", metrics.size().name().toLowerCase(Locale.ROOT))
-        .put("em", metrics.em())
-        .put("bufferHeight", hasBuffer ? metrics.bufferHeight() : 0)
-        .put("bufferLines", metrics.bufferLines());
+    json.put("card", metrics.size().name().toLowerCase(Locale.ROOT)).put("em", metrics.em());
     if (metrics.isOpened()) {
-      json.put("faceHeight", metrics.faceHeight()).put("memoryHeight", metrics.memoryHeight());
+      json.put("faceHeight", metrics.faceHeight());
     }
     var boxes = json.putArray("boxes");
     for (var node : nodes) {

@@ -12,6 +12,13 @@ function stateOf(node, time) {
 
 const entriesIn = card => [...card.querySelectorAll('.entry:not(.empty), .item.in')];
 
+// A remark may be wider than its card, and then moves away from the edge of the graph.
+function keepInside(remark, left) {
+  const { x, width } = remark.getBBox();
+  const shift = Math.max(-left - x, Math.min(0, layout.width - left - x - width));
+  if (shift) remark.setAttribute('transform', `translate(${shift})`);
+}
+
 // Entries that have changed since the time `since` are outlined.
 function showNode(node, time, since) {
   const { faces, names } = scene.shapes[layout.shape],
@@ -28,6 +35,7 @@ function showNode(node, time, since) {
   card.style.setProperty('--strength', `${state.strength ?? 0}%`);
   card.innerHTML = markup(face) + markup(names[valueAt(node.titles, time)]);
   card.prepend(Object.assign(svg('title'), { textContent: state.spoken || state.title }));
+  for (const remark of card.querySelectorAll('.tag')) keepInside(remark, box.x);
   if (before !== face) {
     const old = entriesIn(Object.assign(svg('g'), { innerHTML: markup(before) }));
     for (const entry of entriesIn(card))

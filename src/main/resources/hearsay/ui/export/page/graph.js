@@ -38,8 +38,9 @@ function chooseArea({ width, height }) {
   const font = it => scale(it) * Math.min(...it.plans.map(plan => plan.em));
   const detail = it => Math.min(...it.plans.map(detailOf));
   // A phone's low areas would only look coarse in a wide room.
-  const rank = it => misfit(it) + (isNarrow(it) && it.height < 0.9 * it.width ? 10 : 0);
-  const areas = [...scene.layouts].sort((one, other) => rank(one) - rank(other));
+  const areas = scene.layouts
+    .filter(it => !isNarrow(it) || it.height >= 0.9 * it.width)
+    .sort((one, other) => misfit(one) - misfit(other));
   const isDetailed = it => detail(it) === DETAIL.full && font(it) >= SMALLEST_CART_FONT;
   const usual = (!scene.hasValues && areas.find(isDetailed)) || areas[0];
   const rivals = areas.filter(

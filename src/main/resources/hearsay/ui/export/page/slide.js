@@ -6,31 +6,6 @@ const MAX_SLIDES = 1000;
 // The font size in pixels below which text is hard to read.
 const LEAST_TEXT = 11;
 
-const TAG = 'M-9-6H3L9 0L3 6H-9Z',
-  RING = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0',
-  ARROW = 'M-10 0H3V-4L10 0L3 4V0';
-// The legend: each sign's key, its sample, and what calls for it in the graph.
-const SIGNS = [
-  { key: 'early', style: 'card early', d: RING, selector: '.heard' },
-  { key: 'late', style: 'card late', d: RING, selector: '.heard' },
-  { key: 'behind', style: 'card behind', d: RING, selector: '.behind' },
-  { key: 'spreading', style: 'card spreading', d: RING, selector: '.dot .spreading' },
-  { key: 'stopped', style: 'card stopped', d: 'M-8-8H8V8H-8Z', selector: '.dot .stopped' },
-  { key: 'useful', style: 'call useful', d: ARROW, selector: '.useful' },
-  { key: 'asked', style: 'call asked', d: ARROW, selector: '.asked' },
-  { key: 'call', style: 'call', d: ARROW, selector: '.call.plain' },
-  { key: 'cut', style: 'cross', d: 'M-10 0h7m6 0h7' },
-  { key: 'half', style: 'cross', d: 'M-10 0H7m0-8v16' },
-  { key: 'worn', style: 'wait', d: 'M-10 0h13m4 0h3' },
-  { key: 'waiting', style: 'frame', d: TAG, selector: '.waiting' },
-  { key: 'buffered', style: 'wait', d: RING },
-  { key: 'released', style: 'frame', d: 'M0-8L8 0L0 8L-8 0Z' },
-  { key: 'taught', style: 'frame', d: TAG, selector: '.news' },
-  { key: 'nothing', style: 'frame old', d: TAG, selector: '.old:not(.digest)' },
-  { key: 'digest', style: 'frame old', d: 'M0-6L6 0L0 6L-6 0Z', selector: '.digest' },
-  { key: 'reply', style: 'frame reply', d: TAG, selector: '.reply' },
-  { key: 'lost', style: 'cross', d: CROSS, selector: '.lost' },
-];
 const seen = new Set();
 const hasDiagram = stage => stage === 'both' || stage === 'diagram';
 
@@ -39,7 +14,7 @@ function showLegend(time, stage, isMoving) {
   if (!isMoving) seen.clear();
   if (stage !== 'diagram') {
     valueAt(layout.links, time).faults.forEach(key => seen.add(key));
-    SIGNS.forEach(
+    data.signs.forEach(
       ({ key, selector }) => selector && graph.querySelector(selector) && seen.add(key),
     );
   }
@@ -58,7 +33,7 @@ function showLegend(time, stage, isMoving) {
   if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
   byId('legend').replaceChildren(
     ...remarks.map(text => html('b', text)),
-    ...SIGNS.filter(({ key }) => seen.has(key)).map(({ key, style, d }) => {
+    ...data.signs.filter(({ key }) => seen.has(key)).map(({ key, style, d }) => {
       const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
       svg('path', sample, { class: style, d, 'stroke-width': 2 });
       return html('span', sample, scene.texts[key] ?? say[key]);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.engine.crdt.Rule;
+import hearsay.story.Cue;
 import hearsay.story.Stories;
 import hearsay.teach.vote.Phone;
 import java.nio.file.Files;
@@ -26,7 +27,8 @@ class BufferPageTest {
     assumeTrue(browser.isPresent(), "Chromium is not installed");
     var session = Stories.record(Rule.OPERATIONS_CAUSAL, "n1+10>m1 m1>n2 n2-1>m2 m2>n3 " + end);
     var file = directory.resolve("page.html");
-    PageExport.write(session, "buffer", PageExport.Range.ALL, PageOptions.DEFAULT, file, _ -> {});
+    var graph = new PageOptions(Cue.Stage.GRAPH, null, false);
+    PageExport.write(session, "buffer", PageExport.Range.ALL, graph, file, _ -> {});
 
     try (var page = new Phone(browser.get(), directory, file.toUri())) {
       page.awaits("typeof goTo", "function");

@@ -52,6 +52,20 @@ class HandoutPageTest {
 
   private static final double SEVEN_POINTS = 7 * 96 / 72.0;
 
+  /// Lists the paragraphs onto which a shape of some picture spills.
+  private static final String COVERED_WORDS =
+      """
+      (() => {
+        const all = selector => [...document.querySelectorAll('#handout ' + selector)];
+        const shapes = all('figure > div > svg rect')
+          .filter(it => getComputedStyle(it.ownerSVGElement).overflow === 'visible')
+          .map(it => it.getBoundingClientRect());
+        const meets = words => shapes.some(it => it.left < words.right - 2 && words.left < it.right - 2
+          && it.top < words.bottom - 2 && words.top < it.bottom - 2);
+        return all('p').filter(it => meets(it.getBoundingClientRect())).map(it => it.textContent);
+      })()
+      """;
+
   @TempDir private Path directory;
   @AutoClose private Browser browser;
 
@@ -232,6 +246,7 @@ class HandoutPageTest {
         """);
     assertThat(each(".no-script", "String(it.checkVisibility())")).containsExactly("false");
     assertThat(browser.textsSmallerThan(SEVEN_POINTS, "#handout")).isEmpty();
+    assertThat(browser.list(COVERED_WORDS)).isEmpty();
   }
 
   /// Opens a page without scripts. Shared parts become copies, so that selectors find them.

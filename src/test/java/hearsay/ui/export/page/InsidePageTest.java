@@ -84,7 +84,8 @@ class InsidePageTest {
 
     browser.disableScripts();
     browser.open(page, "");
-    assertThat(browser.value(BYTES.replace("band", "document.querySelector('figure')")))
+    var lastFigure = "[...document.querySelectorAll('figure')].at(-1)";
+    assertThat(browser.value(BYTES.replace("band", lastFigure)))
         .isEqualTo("02 00 00 00 03 00 00 00 00 00 00 00 01");
     assertThat(
             browser.list("[...document.querySelectorAll('figure text')].map(it => it.textContent)"))

@@ -103,6 +103,7 @@ class LecturePageTest {
         assertThat(onPage(browser, wanted.status().size())).as("press %d", press).isEqualTo(wanted);
         browser.press("PageDown");
       }
+      browser.press("Home");
       for (var size : List.of(new int[] {1280, 720}, new int[] {800, 450}, new int[] {390, 844})) {
         browser.resize(size[0], size[1]);
         assertThat(browser.list(FLAWS)).as("at width %d", size[0]).isEmpty();

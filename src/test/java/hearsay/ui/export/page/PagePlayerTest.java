@@ -153,9 +153,10 @@ class PagePlayerTest {
       browser.press("r");
     }
     assertThat(browser.value("byId('progress').value")).isEqualTo("0");
-    browser.value("jump((press.from + press.quiet) / 2, motion)");
-    assertThat(browser.value("byId('progress').checkVisibility() && byId('progress').value"))
-        .isEqualTo("0.5");
+    // One expression, because the next frame skips the time in which nothing happens.
+    var halfway = "(jump((press.from + press.quiet) / 2, motion), byId('progress').value)";
+    assertThat(browser.value(halfway)).isEqualTo("0.5");
+    assertThat(browser.value("byId('progress').checkVisibility()")).isEqualTo("true");
     assertThat(browser.value(places)).isEqualTo(atRest);
     assertThat(browser.accessibilityViolations()).isEmpty();
 

@@ -87,6 +87,9 @@ class PhonePageTest {
     var kinds = new HashSet<String>();
     for (int press = 0; press < presses(); press++) {
       var flaws = new ArrayList<>(flaws(press));
+      browser.texts("#graph text").stream()
+          .filter(it -> it.matches(".*\\p{L}….*"))
+          .forEach(it -> flaws.add("shortened: " + it));
       if (kinds.add(browser.value(KIND))) {
         flaws.addAll(browser.accessibilityViolations());
         browser.value("toggleTheme()");
