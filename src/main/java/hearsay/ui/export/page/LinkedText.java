@@ -24,10 +24,6 @@ final class LinkedText {
           "\\b[Hh][Tt][Tt][Pp][Ss]?://%1$s(?:(?=[/?#])(?:%2$s*%3$s)*(?:%2$s*%4$s)?)?"
               .formatted(HOST, INNER, BRACKETS, LAST));
 
-  /// A new tab keeps the reader's place, and also shows a site that refuses to be in a frame.
-  private static final String LINK =
-      "<a href=\"%1$s\" target=\"_blank\" rel=\"noreferrer\" dir=\"ltr\">%1$s</a>";
-
   private LinkedText() {}
 
   static String html(String text) {
@@ -35,8 +31,14 @@ final class LinkedText {
     var parts = ADDRESS.splitWithDelimiters(text, -1);
     for (int index = 0; index < parts.length; index++) {
       var part = SvgSurface.escaped(parts[index]);
-      html.append(index % 2 == 0 ? part : LINK.formatted(part));
+      html.append(index % 2 == 0 ? part : link(part));
     }
     return html.toString();
+  }
+
+  /// A new tab keeps the reader's place, and also shows a site that refuses to be in a frame.
+  private static String link(String address) {
+    return "<a href=\"%1$s\" target=\"_blank\" rel=\"noreferrer\" dir=\"ltr\">%1$s</a>"
+        .formatted(address);
   }
 }

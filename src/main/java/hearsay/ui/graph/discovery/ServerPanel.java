@@ -1,11 +1,11 @@
 package hearsay.ui.graph.discovery;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.inside.FittedText;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.style.AddressText;
 import java.util.List;
@@ -93,9 +93,9 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
       double y = inner.y() + 0.85 * em;
       var title = TEXTS.get("server") + " " + AddressText.withoutLoopback(server.address());
       var unit = hasAges ? TEXTS.get("server.heartbeat") : "";
-      FittedText.of(title, em, 0.64 * inner.width(), smallest)
+      FittedLine.of(title, em, 0.64 * inner.width(), smallest)
           .draw(surface, inner.x(), y, Anchor.START, true, palette.ink());
-      FittedText.of(unit, 0.8 * em, 0.36 * inner.width(), smallest)
+      FittedLine.of(unit, 0.8 * em, 0.36 * inner.width(), smallest)
           .draw(surface, inner.right(), y, Anchor.END, false, palette.muted());
     }
 
@@ -116,7 +116,7 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
     /// Draws the name, the port, the age, and a bar of the time left. A line has the name and the
     /// age.
     private void entry(Entry entry, Box column) {
-      double named = FittedText.of(entry.name(), em, column.width() - em, smallest).width();
+      double named = FittedLine.of(entry.name(), em, column.width() - em, smallest).width();
       var chip =
           new Box(column.x(), column.y(), isLow ? named + 0.5 * em : column.width(), 1.2 * em);
       box(chip, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
@@ -124,7 +124,7 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
       int ink = entry.isLate() ? palette.cutText() : palette.ink();
       if (isLow) {
         double x = chip.right() + 0.25 * em;
-        FittedText.of(entry.age(), em, column.right() - x, smallest)
+        FittedLine.of(entry.age(), em, column.right() - x, smallest)
             .draw(surface, x, chip.center().y() + 0.36 * em, Anchor.START, entry.isLate(), ink);
         return;
       }
@@ -147,7 +147,7 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
     }
 
     private void middle(String text, Box box, double ems, int argb) {
-      var line = FittedText.of(text, ems * em, box.width(), smallest);
+      var line = FittedLine.of(text, ems * em, box.width(), smallest);
       var at = box.center();
       line.draw(surface, at.x(), at.y() + 0.36 * line.size(), Anchor.MIDDLE, true, argb);
     }

@@ -2,6 +2,7 @@ package hearsay.ui.graph.group;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.Group;
+import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
@@ -108,7 +109,8 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     } else if (!value.isEmpty()) {
       surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
     }
-    write(surface, heading.name(), new Point(left, y), NAME_EMS * em, rest, true, palette.ink());
+    FittedLine.of(heading.name(), NAME_EMS * em, rest, smallest)
+        .draw(surface, left, y, Anchor.START, true, palette.ink());
     for (var note : heading.notes()) {
       y += Island.NOTE_EMS * em;
       var line = y - 1.2 * em > valueY ? width : rest;
@@ -117,21 +119,9 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
               ? note.text()
               : note.brief();
       var colour = note.isWarning() ? palette.cutText() : palette.ink();
-      write(surface, text, new Point(left, y), em, line, note.isWarning(), colour);
+      FittedLine.of(text, em, line, smallest)
+          .draw(surface, left, y, Anchor.START, note.isWarning(), colour);
     }
-  }
-
-  private void write(
-      Surface surface,
-      String text,
-      Point at,
-      double largest,
-      double room,
-      boolean isBold,
-      int colour) {
-    var size = TextWidth.fittingSize(text, largest, room);
-    var shown = size < smallest ? TextWidth.shortened(text, smallest, room) : text;
-    surface.text(shown, at.x(), at.y(), Anchor.START, Math.max(smallest, size), isBold, colour);
   }
 
   /// Draws a gap's mark with its words, if it has one, and the crack unless it is healed.

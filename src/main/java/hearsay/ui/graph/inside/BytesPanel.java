@@ -1,6 +1,7 @@
 package hearsay.ui.graph.inside;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
@@ -41,11 +42,11 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
     var left = box.x() + 0.7 * em;
     var width = box.width() - 1.4 * em;
     if (bytes == null) {
-      var hint = FittedText.of(title, 0.9 * em, width, smallest);
+      var hint = FittedLine.of(title, 0.9 * em, width, smallest);
       hint.draw(surface, at.x(), at.y() + hint.size() / 3, Anchor.MIDDLE, false, palette.muted());
       return;
     }
-    var name = FittedText.of(title, em, 0.68 * width, smallest);
+    var name = FittedLine.of(title, em, 0.68 * width, smallest);
     var baseline = box.y() + 1.3 * em;
     name.draw(surface, left, baseline, Anchor.START, true, palette.ink());
     sender(bytes, width - name.width() - em / 2, em, smallest)
@@ -56,7 +57,7 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
   }
 
   /// The digits are left out where they do not fit.
-  private static FittedText sender(MessageBytes bytes, double width, double em, double smallest) {
+  private static FittedLine sender(MessageBytes bytes, double width, double em, double smallest) {
     var length = MessageBytes.length(bytes.sender());
     var hex = MessageBytes.hex(bytes.sender());
     var words = BYTES.get("sender", length);
@@ -66,7 +67,7 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
     }
     var fitting = TextWidth.fittingSize(words + ": " + hex, size, width);
     var text = fitting >= Math.max(smallest, 0.55 * em) ? words + ": " + hex : words;
-    return FittedText.of(text, size, width, smallest);
+    return FittedLine.of(text, size, width, smallest);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.inside;
 
+import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.draw.TextWidth;
@@ -60,18 +61,18 @@ record NodeCanvas(Surface surface, double left, double top, double em, double sm
 
   /// Draws a text that shrinks to end before `end`, and returns where it ends.
   double text(String text, double x, double y, double end, boolean isBold, int colour) {
-    var line = FittedText.of(text, FONT * em, (end - x) * em, smallest);
+    var line = FittedLine.of(text, FONT * em, (end - x) * em, smallest);
     draw(line, x, y, Anchor.START, isBold, colour);
     return x + line.width() / em;
   }
 
   void centred(String text, Box in, double y, double font, boolean isBold, int colour) {
-    var line = FittedText.of(text, font * em, in.width() * em, smallest);
+    var line = FittedLine.of(text, font * em, in.width() * em, smallest);
     draw(line, in.center().x(), y, Anchor.MIDDLE, isBold, colour);
   }
 
   private void draw(
-      FittedText line, double x, double y, Anchor anchor, boolean isBold, int colour) {
+      FittedLine line, double x, double y, Anchor anchor, boolean isBold, int colour) {
     double baseline = Math.rint(top + y * em + 0.36 * line.size());
     line.draw(surface, left + x * em, baseline, anchor, isBold, colour);
   }

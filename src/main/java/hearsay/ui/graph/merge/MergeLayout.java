@@ -31,6 +31,9 @@ record MergeLayout(MergeTable table) {
   static final double PART_FONT = 0.8;
   static final double PART_GAP = 0.3;
 
+  /// The font of a page's reader may be wider than the window's.
+  static final double WIDER = 1.1;
+
   private static final double MAX_NAME = 8;
   private static final double MAX_VALUE = 10;
   private static final double MIN_COLUMN = 1.5;
@@ -80,7 +83,7 @@ record MergeLayout(MergeTable table) {
   /// columns, also that of the sides' values.
   double labelWidth() {
     var nodes = widest(table.sides().stream().map(Row::nodes), SMALL_FONT) + PART_GAP;
-    var result = widest(table.result().stream().map(Row::name), NAME_FONT);
+    var result = widest(table.result().stream().map(Row::name), WIDER * NAME_FONT);
     return PADDING + Math.max(nameWidth() + nodes, result - (hasColumns() ? valueWidth() : 0));
   }
 

@@ -1,5 +1,7 @@
 package hearsay.ui.graph.merge;
 
+import static hearsay.ui.graph.merge.MergeLayout.WIDER;
+
 import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Fate;
@@ -22,9 +24,6 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   private static final double LINE = 1.55;
   private static final double PADDING = 0.5;
   private static final double GAP = 0.2;
-
-  /// The reader's font may be wider than the window's.
-  private static final double WIDER = 1.1;
 
   /// The most of the width that the names take.
   private static final double NAME_SHARE = 0.25;

@@ -1,0 +1,26 @@
+package hearsay.ui.draw;
+
+/// A line of text, and the font size at which it fits its place, in pixels.
+public record FittedLine(String text, double size) {
+  /// Shrinks a text from `size` until it fits into `width`. If it is still too wide at the
+  /// `smallest` size, it ends in an ellipsis, or is empty.
+  public static FittedLine of(String text, double size, double width, double smallest) {
+    double fitting = TextWidth.fittingSize(text, size, width);
+    if (fitting >= smallest) {
+      return new FittedLine(text, fitting);
+    }
+    var shown = TextWidth.shortened(text, smallest, width);
+    return new FittedLine(shown.equals("…") ? "" : shown, smallest);
+  }
+
+  public double width() {
+    return TextWidth.of(text, size);
+  }
+
+  public void draw(
+      Surface surface, double x, double baseline, Surface.Anchor anchor, boolean isBold, int argb) {
+    if (!text.isEmpty()) {
+      surface.text(text, x, baseline, anchor, size, isBold, argb);
+    }
+  }
+}
