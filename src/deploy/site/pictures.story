@@ -3,12 +3,12 @@
 scene: question
 rule pn; nodes 2; manual off
 split America: n1 | Europe: n2
-n1+1; n2+2
+n1+1; n2+1; n2+1
 
 scene: replicas
 rule pn; nodes 5; manual off
 split America: n1 n4 n5 | Europe: n2 n3
-n1+3; n2+1
+n1+1; n1+1; n1+1; n2+1
 
 scene: gossip
 rule pn; nodes 25; seed 1; gossip push

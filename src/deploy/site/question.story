@@ -2,7 +2,7 @@
 title: A question about a partition
 rule pn; nodes 2; manual off
 split America: n1 | Europe: n2
-n1+1; n2+2
+n1+1; n2+1; n2+1
 ask: Two servers count a post's likes. While their cable is cut, America gets 1 like and Europe 2. What will they show after the repair?
 wrong: 1 like | America does not win. That would lose Europe's likes.
 wrong: 2 likes | The larger count does not win. That would lose America's like.

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
 /// Builds the project's web site: a front page with a question, and a page for each bundled
@@ -150,8 +149,11 @@ public final class Site {
     var teaser = Teaser.of(lecture);
     drawPictures(teaser);
     var file = export(Path.of("assets/lectures", lecture.fileName()), page(lecture), "--as=html");
+    // The last lecture ends with the problem that the first one solves.
+    var all = List.of(BundledLecture.values());
+    var next = all.get((all.indexOf(lecture) + 1) % all.size());
     var onward =
-        announcedBy(lecture).map(it -> link(page(it), "Next lecture: " + it.title())).orElse("")
+        link(page(next), "Next lecture: " + next.title())
             + "<a href=\"index.html\" rel=\"home\">Hearsay</a>"
             + link("index.html#app", "Get the app");
     var html = Files.readString(file);
@@ -166,14 +168,6 @@ public final class Site {
     // The icon is part of the page, but the policy must still allow it.
     html = replaced(html, "default-src 'none';", "default-src 'none'; img-src data:;");
     Files.writeString(file, html);
-  }
-
-  /// Returns the lecture that another one names in its last words.
-  private Optional<BundledLecture> announcedBy(BundledLecture lecture) {
-    var words = lectures.get(lecture).scenes().getLast().presses().getLast().text();
-    return Stream.of(BundledLecture.values())
-        .filter(it -> words.contains('"' + it.title() + '"'))
-        .findFirst();
   }
 
   private void writeFrontPage() throws IOException, StoryException {

@@ -1,9 +1,21 @@
 // The reader's answers. A pick lasts for one visit, so that each visit asks the questions afresh.
-// The results, from which the score is made, stay in the browser's storage.
+// The tab's history keeps a visit over a reload. The results, from which the score is made, stay in
+// the browser's storage.
 const questionOf = press => press.scene.questions[press.question];
 const questions = presses
   .filter(it => it.kind === 'ask' && questionOf(it))
-  .map(ask => Object.assign(questionOf(ask), { ask, key: keyOf(ask), answer: {} }));
+  .map(ask => Object.assign(questionOf(ask), { ask, key: keyOf(ask) }));
+
+for (const question of questions) question.answer = history.state?.answers?.[question.key] ?? {};
+
+// The questions that the reader is trying again. Back and Next then stop only at their presses.
+let retried = questions.filter(it => history.state?.retried?.includes(it.key));
+const isRetried = press => retried.includes(questionOf(press));
+
+const visit = () => ({
+  answers: Object.fromEntries(questions.map(it => [it.key, it.answer])),
+  retried: retried.map(it => it.key),
+});
 
 // Pages share their storage, so a key has all that tells one question from another.
 function keyOf(ask) {
@@ -48,14 +60,6 @@ const settleBefore = press =>
 const fixPicks = () => questions.filter(pickedIn).forEach(settle);
 
 const reopen = question => (question.answer = {});
-
-// A visit that begins after a question, as on a reload, goes on with its last pick.
-function resumeBefore(press) {
-  for (const question of questions.filter(it => it.ask.index < press.index)) {
-    const pick = resultOf(question)?.last;
-    if (question.choices[pick]) question.answer = { pick, isFixed: true };
-  }
-}
 
 function clearAnswers() {
   for (const question of questions) {

@@ -21,11 +21,11 @@ const KEYS = {
   ...(data.isStory && { r: replay }),
 };
 
-// An open question takes the keys of all five choices, even if it has fewer, so that a slip of the
-// finger does not blank the screen or change its colours.
+// Until its answer is shown, a question takes the keys of all five choices, even if it has fewer or
+// the pick is fixed. So a slip of the finger does not blank the screen or change its colours.
 function actionOf(key) {
   const choice = Math.max([...'abcde'].indexOf(key), [...'12345'].indexOf(key));
-  return choice >= 0 && canPick() ? () => pick(choice) : KEYS[key];
+  return choice >= 0 && isAsking() ? () => pick(choice) : KEYS[key];
 }
 
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up.

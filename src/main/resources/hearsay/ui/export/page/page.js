@@ -89,7 +89,7 @@ function jump(moment, next = null) {
 
 function setAddress(fragment) {
   try {
-    history.replaceState(null, '', location.href.split('#')[0] + '#' + fragment);
+    history.replaceState(visit(), '', location.href.split('#')[0] + '#' + fragment);
   } catch {
     // A sandboxed frame may not change its address, and Safari limits how often any page does.
   }
@@ -138,12 +138,13 @@ function goToEnd() {
   score.scrollTop = 0;
 }
 
-const canPick = () =>
-  !isEndShown && questionOf(press) && !press.isRevealed && !answerTo(questionOf(press)).isFixed;
+const isAsking = () => !isEndShown && questionOf(press) && !press.isRevealed;
+const canPick = () => isAsking() && !answerTo(questionOf(press)).isFixed;
 
 function pick(index) {
   if (!canPick() || index >= questionOf(press).choices.length) return;
   answerTo(questionOf(press)).pick = index;
+  setAddress('step=' + press.index);
   show();
 }
 
@@ -283,5 +284,3 @@ addEventListener('afterprint', () => {
 addEventListener('resize', show);
 setPaper('slides');
 followAddress();
-resumeBefore(press);
-show();

@@ -1,10 +1,6 @@
 // The end of a story: the score, a second try at the missed questions, and where to go from there.
 const score = byId('score');
 
-// The questions that the reader is trying again. Back and Next then stop only at their presses.
-let retried = [];
-const isRetried = press => retried.includes(questionOf(press));
-
 function retry(missed) {
   retried = missed;
   missed.forEach(reopen);

@@ -186,6 +186,24 @@ class QuizPageTest {
   }
 
   @Test
+  void aReloadKeepsAnOpenPickAnEarnedPointAndTheSecondTry() throws Exception {
+    browser.open(page, "#step=5");
+    press("a");
+    browser.reload();
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("A Two");
+
+    press("PageDown PageUp");
+    browser.reload();
+    press("b End PageDown");
+    assertThat(score()).containsExactly("1 2", "1 1");
+
+    browser.tap("#retry");
+    browser.reload();
+    assertThat(press("b PageDown PageDown PageDown")).isEqualTo("2 3 4 #score");
+    assertThat(score()).containsExactly("2 2", "1 1");
+  }
+
+  @Test
   void leavingASecondTryReturnsToTheWholeLecture() throws Exception {
     browser.open(page, "#score");
     browser.tap("#retry");
@@ -242,7 +260,7 @@ class QuizPageTest {
   }
 
   @Test
-  void lettersPickOnlyWhileAQuestionIsOpen() throws Exception {
+  void lettersBelongToAQuestionUntilItsAnswerIsShown() throws Exception {
     var looks = "[document.body.matches('.blank'), document.documentElement.matches('.dark')]";
     browser.open(page, "#step=2");
     assertThat(browser.text("#keys")).contains("A–C");
@@ -254,6 +272,8 @@ class QuizPageTest {
     assertThat(browser.value(looks)).isEqualTo("true,false");
 
     press(". PageDown d b");
+    assertThat(browser.value(looks)).isEqualTo("false,false");
+    press("PageDown d b");
     assertThat(browser.value(looks)).isEqualTo("true,true");
     assertThat(browser.text("#keys")).doesNotContain("A–C");
   }

@@ -170,14 +170,11 @@ class SiteTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"inside, replicas", "replicas, gossip", "gossip, time", "time,"})
+  @CsvSource({"inside, replicas", "replicas, gossip", "gossip, time", "time, inside"})
   void lectureLinksToTheNextOneTheFrontPageAndTheApp(String lecture, String next) throws Exception {
     browser.open(site + lecture + ".html");
-    var expected = new ArrayList<>(List.of(site + "index.html", site + "index.html#app"));
-    if (next != null) {
-      expected.addFirst(site + next + ".html");
-    }
-    assertThat(all("#onward a", "href")).isEqualTo(expected);
+    assertThat(all("#onward a", "href"))
+        .containsExactly(site + next + ".html", site + "index.html", site + "index.html#app");
     assertThat(all("#onward [rel=home]", "href")).containsExactly(site + "index.html");
   }
 
