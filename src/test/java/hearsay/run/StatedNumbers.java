@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Ticks off the numbers in a text as they are checked. Names such as `n1` and formulas such as
-/// `n²` contain no number.
+/// Ticks off the numbers in a text as they are checked. Names such as `n1`, formulas such as `n²`
+/// and web addresses contain no number.
 final class StatedNumbers {
   private static final List<String> WORDS =
       List.of("zero one two three four five six seven eight nine ten eleven twelve".split(" ", -1));
@@ -28,7 +28,7 @@ final class StatedNumbers {
   private String left;
 
   StatedNumbers(String text) {
-    left = text;
+    left = text.replaceAll("https://\\S+", "");
   }
 
   /// Checks the first unchecked place where the text has the phrase, with a number for each `#`.
