@@ -1,4 +1,4 @@
-// The reader's answers. A pick lasts for one visit, so that each visit asks the questions afresh.
+// The reader's answers. A pick lasts for one visit, so that each visit asks the questions again.
 // The tab's history keeps a visit over a reload. The results, from which the score is made, stay in
 // the browser's storage.
 const questionOf = press => press.scene.questions[press.question];

@@ -7,7 +7,7 @@ function retry(missed) {
   goTo(missed[0].ask.index);
 }
 
-function startAfresh() {
+function startOver() {
   clearAnswers();
   goTo(0);
 }
@@ -55,7 +55,7 @@ function fillEnd() {
     named('ways', html('div', ...ways.filter(Boolean))),
     missed.length > 0 && html('p', say['score.missed']),
     missed.length > 0 && html('ul', ...missed.map(missedItem)),
-    questions.some(resultOf) && action('clear', say['score.clear'], startAfresh),
+    questions.some(resultOf) && action('clear', say['score.clear'], startOver),
   ];
   score.className = questions.length ? 'scored' : '';
   score.replaceChildren(...parts.filter(Boolean));

@@ -115,7 +115,7 @@ class SiteTest {
   }
 
   @Test
-  void questionLeavesKeysAndHistoryAloneAndIsAskedAfresh() throws Exception {
+  void questionLeavesKeysAndHistoryAloneAndIsAskedAgainAfterAReload() throws Exception {
     browser.open(site);
     var entries = browser.value("history.length");
     answer(0);
