@@ -113,6 +113,9 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     run(
         () -> {
           window.close();
+          // The headless platform neither closes a dialog with its owner nor takes its focus away,
+          // so the robot would write a later test's text into it.
+          List.copyOf(Window.getWindows()).forEach(Window::hide);
           viewModel().close();
           CurrentLanguage.set(Locale.ENGLISH); // whatever the test spoke
         });

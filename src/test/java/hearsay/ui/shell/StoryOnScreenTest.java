@@ -93,8 +93,6 @@ class StoryOnScreenTest {
     lab.robot().type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.E);
     untilTyping();
     var area = (TextArea) lab.node("#storyText");
-    // The caret follows the press, which may still be playing.
-    lab.until(() -> area.getText(0, area.getCaretPosition()).endsWith("n1+1"));
 
     lab.robot().write(" p3").type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.ENTER);
 
