@@ -45,23 +45,23 @@
     <!-- The Eclipse Temurin that select-jdk.bsh downloads if no installed JDK is new enough. -->
     <hearsay.jdk.download>true</hearsay.jdk.download>
     <hearsay.jdk.url>https://github.com/adoptium/temurin25-binaries/releases/download</hearsay.jdk.url>
-    <hearsay.jdk.version>25.0.5+8</hearsay.jdk.version>
-    <hearsay.jdk.sha256.x64_linux>68982529869257d0ee6b824ec5aa270ff8b118bb438670da0b97ebdab178d7fb</hearsay.jdk.sha256.x64_linux>
-    <hearsay.jdk.sha256.aarch64_linux>bb5b2ded252f21c6090cf780b0a408ad0d83bbb557e702955643557f13231880</hearsay.jdk.sha256.aarch64_linux>
-    <hearsay.jdk.sha256.x64_mac>32cd4d2151c91aa00d0fc911edfd05245ed40fa6b1aa894d5f35c928cd67a59d</hearsay.jdk.sha256.x64_mac>
-    <hearsay.jdk.sha256.aarch64_mac>36dc14d797aaff6d89aab302cd053fdba6207dfdcf772052fa7b023a94b0e857</hearsay.jdk.sha256.aarch64_mac>
-    <hearsay.jdk.sha256.x64_windows>636bdc13dc649ddc7d5921c5c7d23cca6e44fd19d662b45cc9c02135a6c96c42</hearsay.jdk.sha256.x64_windows>
+    <hearsay.jdk.version>25.0.5.1+2</hearsay.jdk.version>
+    <hearsay.jdk.sha256.x64_linux>760f91b22c3efc9bd1b64ff950598231be82928cc807e30691a0e7a2995a62c0</hearsay.jdk.sha256.x64_linux>
+    <hearsay.jdk.sha256.aarch64_linux>c37879e0d08eeb1baa69fcbb7758cd455b7b1c0ceab1e2a136ccb1713c530984</hearsay.jdk.sha256.aarch64_linux>
+    <hearsay.jdk.sha256.x64_mac>b4b96fb7b9babd1b4faab1238e1835d0d7dd77b0690d220643c749a9ac00db36</hearsay.jdk.sha256.x64_mac>
+    <hearsay.jdk.sha256.aarch64_mac>248353ea41be39d5d2c1c67c7ce0ae4d1668966aacd0c5308464bc1be42f677b</hearsay.jdk.sha256.aarch64_mac>
+    <hearsay.jdk.sha256.x64_windows>849d380ab0a64d9098e7d3a2de28beb73841c3b255c8284f019ccd8748c5eb5b</hearsay.jdk.sha256.x64_windows>
 
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.0</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
     <pcollections.version>5.0.0</pcollections.version>
-    <snakeyaml.version>3.0.1</snakeyaml.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <jetty.version>12.1.16</jetty.version>
 
