@@ -70,13 +70,13 @@
     <testfx.version>4.0.18</testfx.version>
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <axe.version>4.10.2</axe.version>
 
-    <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.version>2.53.0</errorprone.version>
     <errorprone.checks>-Xplugin:ErrorProne -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedNestedClass:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:UnusedMethod:ExemptingMethodAnnotations=javafx.fxml.FXML</errorprone.checks>
     <errorprone.main>${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=hearsay -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</errorprone.main>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>1.37.0</google-java-format.version>
     <!-- The formatter needs the selected JDK, so it runs in its own process. -->
     <format.command>@src/build/format.options -cp %classpath src/build/Format.java target/formatted/${google-java-format.version}</format.command>
@@ -139,7 +139,7 @@
       <plugins>
         <!-- jpackage makes its Windows launchers read-only, and only "force" deletes such files. -->
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version><configuration><force>true</force></configuration></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <!-- Newer versions use the jar tool of the JDK that runs Maven, which may be too old for module-info. -->
         <plugin><artifactId>maven-jar-plugin</artifactId><version>3.0.2</version></plugin>
       </plugins>
@@ -149,7 +149,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.6.2</version>
         <executions>
           <execution>
             <!-- Selects the JDK, and sets the properties that this file uses but does not define. -->
@@ -204,12 +204,12 @@
         <executions><execution><id>reproducible-jar</id><phase>package</phase><goals><goal>strip-jar</goal></goals></execution></executions>
       </plugin>
       <!-- Plugins of one phase run in this order. The profiles need these two before exec-maven-plugin. -->
-      <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+      <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
       <plugin><groupId>org.panteleyev</groupId><artifactId>jpackage-maven-plugin</artifactId><version>1.8.0</version></plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.6.4</version>
         <configuration><executable>${javafx.executable}</executable></configuration>
         <dependencies>
           <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
@@ -274,7 +274,7 @@
           <plugin>
             <groupId>org.jacoco</groupId>
             <artifactId>jacoco-maven-plugin</artifactId>
-            <version>0.8.15</version>
+            <version>0.8.16</version>
             <executions>
               <execution>
                 <!-- Instrumenting JavaFX's software renderer would slow the tests down. -->
