@@ -2,8 +2,11 @@ package hearsay.story;
 
 import hearsay.journal.spacetime.EventLabels;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// A line of a story that is for the class or the presenter, and changes nothing in the cluster.
 ///
@@ -54,6 +57,28 @@ public record Cue(int after, Content content, int line) {
 
     public Board {
       lines = List.copyOf(lines);
+    }
+
+    /// Returns the lines as they are drawn. One that is too long, which only a web address can be,
+    /// wraps after a slash if possible, and keeps its indentation.
+    public List<String> rows() {
+      return lines.stream().flatMap(Board::wrapped).toList();
+    }
+
+    private static Stream<String> wrapped(String line) {
+      int columns = Keyword.BOARD.maxChars;
+      if (line.codePointCount(0, line.length()) <= columns) {
+        return Stream.of(line);
+      }
+      var address = line.stripLeading();
+      int indent = Math.min(line.length() - address.length(), columns / 2);
+      var row = ".{1,%1$d}$|.{%2$d,%3$d}/|.{%1$d}";
+      int room = columns - indent;
+      return Pattern.compile(
+              String.format(Locale.ROOT, row, room, room / 2, room - 1), Pattern.DOTALL)
+          .matcher(address)
+          .results()
+          .map(it -> " ".repeat(indent) + it.group());
     }
   }
 

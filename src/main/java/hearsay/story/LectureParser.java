@@ -181,9 +181,10 @@ final class LectureParser {
       var key = written.text().isEmpty() ? "words.empty" : "choice.empty";
       throw StoryException.of(ErrorKind.WORDS, key, typed);
     }
-    if (length(shown) > keyword.maxChars) {
-      throw StoryException.of(
-          ErrorKind.WORDS, "words.long", typed, keyword.maxChars, length(shown));
+    if (length(shown) > written.maxChars()) {
+      boolean hasAddress = written.maxChars() == Keyword.BOARD.maxChars && shown.contains("://");
+      var key = hasAddress ? "board.address" : "words.long";
+      throw StoryException.of(ErrorKind.WORDS, key, typed, written.maxChars(), length(shown));
     }
   }
 

@@ -13,7 +13,17 @@ record WordsLine(Keyword keyword, String written) {
       Pattern.compile(
           "\\\\[|｜]|[|｜]{2,}+|(?<![\\p{L}\\p{N}])[|｜](?!\\h)[^|｜]++(?<![\\h\\\\])[|｜]|([|｜])");
 
+  private static final Pattern ADDRESS = Pattern.compile("\\h*+<?(?i:https?)://\\H++");
+  private static final int MAX_ADDRESS_CHARS = 500;
+
   private static final int TAB_COLUMNS = 4;
+
+  /// The longest [#text]. A web address cannot be reworded, so alone on a board it may be longer.
+  int maxChars() {
+    return keyword == Keyword.BOARD && ADDRESS.matcher(text()).matches()
+        ? MAX_ADDRESS_CHARS
+        : keyword.maxChars;
+  }
 
   /// The words, without the spaces around them. A board keeps its indentation.
   String text() {

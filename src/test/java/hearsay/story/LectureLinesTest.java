@@ -171,6 +171,28 @@ class LectureLinesTest {
         .hasMessageContaining("" + most);
   }
 
+  @Test
+  void aLongAddressAloneOnABoardLineWrapsAfterASlash() throws StoryException {
+    var folder = "  https://example.org/" + "a".repeat(30) + "/";
+    var line = folder + "𠮷".repeat(60);
+
+    var board = presses(parse("board: " + line)).getFirst().board();
+
+    assertThat(board.lines()).containsExactly(line);
+    assertThat(board.rows()).containsExactly(folder, "  " + "𠮷".repeat(58), "  𠮷𠮷");
+  }
+
+  @Test
+  void aLongAddressMustBeAloneOnItsBoardLineAndHasALimit() throws StoryException {
+    var address = "https://example.org/" + "a".repeat(480);
+
+    assertThat(parse("board: " + address).scenes()).hasSize(1);
+    assertThat(assertThrows(StoryException.class, () -> parse("board: " + address + "a")))
+        .hasMessageContaining(TEXTS.get("words.long", "board", 500, 501));
+    assertThat(assertThrows(StoryException.class, () -> parse("board: See " + address)))
+        .hasMessageContaining(TEXTS.get("board.address", "board", 60, 504));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"# a: b~title: T: U~n1+1", "title: T: U~~scene: A~n1+1"})
   void theTitleStaysOnTopWhenARuleOrASceneIsAdded(String text) throws StoryException {

@@ -19,7 +19,7 @@ public record SceneRoom(List<Press.Question> questions, List<String> boardLines,
   }
 
   static SceneRoom of(List<Press> scene) {
-    var boards = scene.stream().map(it -> it.board().lines()).distinct().toList();
+    var boards = scene.stream().map(it -> it.board().rows()).distinct().toList();
     return new SceneRoom(
         IntStream.range(0, scene.size())
             .filter(it -> scene.get(it).kind() == Press.Kind.ASK)

@@ -48,7 +48,7 @@ public final class BoardPane extends Region {
     }
     shown = wanted;
     room = now.scene();
-    lines = shown.lines().stream().map(_ -> line()).toList();
+    lines = shown.rows().stream().map(_ -> line()).toList();
     board.getChildren().setAll(lines);
     board.setVisible(!lines.isEmpty());
     stage.setVisible(!shown.isAlone());
@@ -84,13 +84,12 @@ public final class BoardPane extends Region {
     place(board, layout.board());
     double size = layout.fontSize();
     double padding = BoardLayout.PADDING * size;
+    var rows = shown.rows();
     for (int row = 0; row < lines.size(); row++) {
       var text = lines.get(row);
       text.face().setStyle("-fx-font-family: \"" + TYPEFACE + "\"; -fx-font-size: " + size + "px;");
       text.applyCss();
-      text.show(
-          TextLines.of(shown.lines().get(row), text.face().getFont()),
-          board.getWidth() - 2 * padding);
+      text.show(TextLines.of(rows.get(row), text.face().getFont()), board.getWidth() - 2 * padding);
       text.setLayoutX(padding);
       text.setLayoutY(Math.rint(padding + (row + 0.5) * BoardLayout.LINE * size));
     }

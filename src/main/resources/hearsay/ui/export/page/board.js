@@ -23,9 +23,10 @@ function setBoard({ font, isBelow }) {
 
 // On screen, lines that are too long for the smallest font wrap.
 function placeBoard(press, width, height, em) {
-  board.style.cssText = 'position: fixed; font-size: 100px; white-space: pre; max-width: none';
+  board.style.cssText = `position: fixed; font-size: 100px; line-height: ${BOARD_LINE};
+    width: max-content; max-width: none; max-height: none`;
   const wide = board.offsetWidth / 100 + 2 * BOARD_PADDING + 0.2;
-  const high = scene.boards[press.board].length * BOARD_LINE + 2 * BOARD_PADDING + 0.2;
+  const high = board.offsetHeight / 100 + 2 * BOARD_PADDING + 0.2;
   const fitting = (across, down) => Math.min((across * width) / wide, (down * height) / high);
   const least = slide.matches('.paper') ? 0 : LEAST_TEXT;
   if (scene.isBoardOnly)

@@ -85,6 +85,20 @@ class LinksPageTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"1280, 720", "390, 664"})
+  void aLongAddressWrapsOnItsBoard(int width, int height) throws Exception {
+    var address = "https://example.org/" + "papers/".repeat(30);
+    browser.resize(width, height);
+    browser.open(browser.export("scene: Reading\nboard: Read\nboard:   " + address), "");
+
+    assertThat(browser.value("board.querySelector('a').href")).isEqualTo(address);
+    assertThat(browser.value("board.scrollWidth > board.clientWidth")).isEqualTo("false");
+    assertThat(browser.value("board.scrollHeight > board.clientHeight")).isEqualTo("false");
+    assertThat(Double.parseDouble(browser.value("parseFloat(board.style.fontSize)")))
+        .isGreaterThan(width / 50.0);
+  }
+
   @Test
   void enterFollowsALinkInANewTab() throws Exception {
     browser.open(browser.export(LECTURE), "#step=3");
