@@ -49,24 +49,27 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
 
   private void checkPull() {
     var pull = scenes.get("A lost PUSH");
-    pull.answersIf(pull.value(5, "n3") == 0 && pull.value(6, "n3") == 1, "n3 asks its peers");
-    pull.says("has type #", pull.after(4).waiting().getFirst().message().kind().code());
-    assertThat(pull.after(5).waiting())
+    pull.answersIf(pull.value(7, "n3") == 0 && pull.value(8, "n3") == 1, "n3 asks its peers");
+    pull.says("has type #", pull.after(6).waiting().getFirst().message().kind().code());
+    assertThat(pull.after(7).waiting())
         .map(it -> it.message().kind())
         .containsExactly(MessageKind.PULL, MessageKind.PUSH);
     pull.says(
-        "Version # is higher than n3's version #", version(pull, 5, "n1"), version(pull, 5, "n3"));
-    pull.answersIf(pull.value(8, "n3") == pull.value(6, "n3"), "Nothing");
+        "Version # is higher than n3's version #", version(pull, 7, "n1"), version(pull, 7, "n3"));
+    pull.answersIf(pull.value(10, "n3") == pull.value(8, "n3"), "Nothing");
   }
 
   private void checkCut() {
     var cut = scenes.get("A link breaks");
     var link = new Link("n1", "n3");
-    assertThat(cut.after(7).link(link).orElseThrow().openSockets()).isPositive();
-    assertThat(cut.after(10).link(link).orElseThrow().openSockets()).isZero();
+    for (int step = 1; step <= 4; step++) {
+      assertThat(cut.after(step).link(link).orElseThrow().openSockets()).isPositive();
+    }
+    cut.answersIf(cut.value(2, "n3") == 0 && cut.value(3, "n3") == 1, "It arrives late");
+    assertThat(cut.after(7).link(link).orElseThrow().openSockets()).isZero();
     cut.answersIf(
-        cut.after(8).waiting().stream().noneMatch(it -> it.link().equals(link)), "It is lost");
-    assertThat(cut.value(11, "n3")).isEqualTo(cut.value(7, "n1"));
+        cut.after(5).waiting().stream().noneMatch(it -> it.link().equals(link)), "No, it is lost");
+    assertThat(cut.value(8, "n3")).isEqualTo(cut.value(4, "n1"));
   }
 
   private void checkDiscovery() {
