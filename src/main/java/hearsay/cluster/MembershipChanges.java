@@ -159,7 +159,9 @@ final class MembershipChanges {
     var linked = new ArrayList<>(names);
     linked.removeAll(Set.copyOf(members.newcomers()));
     var next = topology.links(linked, settings.seed());
-    linkEditor.extendPartition(next).forEach(links::setDormant);
+    linkEditor
+        .extendPartition(next, node -> members.find(node).filter(Member::isRunning).isPresent())
+        .forEach(links::setDormant);
     links.rewire(topology.text(), next);
     announceReplicas(names);
   }

@@ -50,12 +50,13 @@ public final class LinkEditor {
 
   /// Returns the cuts that the new links of topology `next` need so that they bridge no partition.
   /// The caller must apply them.
-  public Map<Link, LinkFaults> extendPartition(Set<Link> next) {
+  public Map<Link, LinkFaults> extendPartition(Set<Link> next, Predicate<String> isRunning) {
     return commands.call(
-        () -> keepsPartitions && !links.faultyLinks().isEmpty() ? extend(next) : Map.of());
+        () ->
+            keepsPartitions && !links.faultyLinks().isEmpty() ? extend(next, isRunning) : Map.of());
   }
 
-  private Map<Link, LinkFaults> extend(Set<Link> next) {
+  private Map<Link, LinkFaults> extend(Set<Link> next, Predicate<String> isRunning) {
     var local =
         links.links().stream()
             .filter(link -> !NodeNames.isAddress(link.from()) && !NodeNames.isAddress(link.to()))
@@ -65,7 +66,7 @@ public final class LinkEditor {
     }
     earlier.addAll(local);
     var sides = new Sides(local, link -> isPassable(links.faults(link)));
-    sides.admit(next);
+    sides.admit(next, isRunning);
     var dormant = links.dormant();
     return each(
         next.stream()

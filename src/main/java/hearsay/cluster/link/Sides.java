@@ -21,12 +21,8 @@ import java.util.stream.Stream;
 /// The sides into which link faults divide the nodes. Unlike the groups of a snapshot, the sides
 /// include crashed nodes, which would otherwise bridge the partition when they restart.
 final class Sides {
-  private static final Comparator<Side> LARGEST_FIRST =
-      Comparator.comparingInt((Side side) -> -side.size())
-          .thenComparing(Side::first, NodeNames.ORDER);
-
   /// A strongly connected component, identified by its first node.
-  private record Side(String first, int size, Set<String> reached) {}
+  private record Side(String first, Set<String> reached) {}
 
   private final Map<String, Side> sideOf = new HashMap<>();
 
@@ -39,22 +35,28 @@ final class Sides {
         var reached = reach(node, forward);
         var members = reach(node, backward);
         members.retainAll(reached);
-        var side = new Side(node, members.size(), reached);
+        var side = new Side(node, reached);
         members.forEach(member -> sideOf.put(member, side));
       }
     }
   }
 
-  /// Assigns each new node of a topology to the largest side among its neighbours. There must be a
-  /// side.
-  void admit(Set<Link> topology) {
+  /// Assigns each new node of a topology to the side among its neighbours that has the most running
+  /// nodes. There must be a side.
+  void admit(Set<Link> topology, Predicate<String> isRunning) {
+    var sizes = new HashMap<String, Integer>();
+    sideOf.forEach(
+        (node, side) -> sizes.merge(side.first(), isRunning.test(node) ? 1 : 0, Integer::sum));
+    var largestFirst =
+        Comparator.comparingInt((Side side) -> -sizes.getOrDefault(side.first(), 0))
+            .thenComparing(Side::first, NodeNames.ORDER);
     var neighbours = neighbours(topology.stream());
-    var largest = Collections.min(sideOf.values(), LARGEST_FIRST);
+    var largest = Collections.min(sideOf.values(), largestFirst);
     for (var node : NodeNames.sorted(neighbours.keySet())) {
       var near =
           neighbours.getOrDefault(node, List.of()).stream()
               .flatMap(other -> Stream.ofNullable(sideOf.get(other)));
-      sideOf.putIfAbsent(node, near.min(LARGEST_FIRST).orElse(largest));
+      sideOf.putIfAbsent(node, near.min(largestFirst).orElse(largest));
     }
   }
 

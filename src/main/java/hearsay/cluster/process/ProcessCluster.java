@@ -187,7 +187,7 @@ final class ProcessCluster implements Engine {
   private void rewire(List<String> next) {
     names = next;
     var mesh = Topology.MESH.links(next, settings.seed());
-    var cuts = steps.extendPartition(mesh);
+    var cuts = steps.extendPartition(mesh, running::containsKey);
     links.rewire(Topology.MESH.text(), mesh);
     links.apply(cuts);
   }
