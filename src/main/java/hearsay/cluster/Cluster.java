@@ -502,9 +502,21 @@ public final class Cluster implements Engine {
 
   /// Makes a running node log what it has heard from its peers, without the usual delay. It does
   /// nothing under the bug that delays the log, and gives up on a node that is stuck.
-  public void flushLog(String node) {
+  void flushLog(String node) {
     if (settings.isLogged() && settings.bug() != InjectedBug.EARLY_ACK && isRunning(node)) {
       var _ = members.get(node).runner().flushLog();
+    }
+  }
+
+  public void flushLogs() {
+    nodes().forEach(this::flushLog);
+  }
+
+  /// Keeps the running nodes from writing what the bug `early-ack` has delayed, or lets them. A
+  /// story holds these writes, so that its crash loses the same however long the presenter talks.
+  public void holdLateLogs(boolean isHeld) {
+    if (settings.bug() == InjectedBug.EARLY_ACK) {
+      members.all().stream().filter(Member::isRunning).forEach(it -> it.runner().holdLog(isHeld));
     }
   }
 

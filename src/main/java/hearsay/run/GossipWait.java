@@ -33,10 +33,15 @@ final class GossipWait {
   private static final long SKIP_NANOS = 200_000_000L;
 
   private final long hopNanos;
-  private long leftNanos = EXTRA_WAIT.toNanos();
+  private long leftNanos;
 
   GossipWait(long hopNanos) {
+    this(hopNanos, EXTRA_WAIT);
+  }
+
+  private GossipWait(long hopNanos, Duration extraWait) {
     this.hopNanos = hopNanos;
+    leftNanos = extraWait.toNanos();
   }
 
   /// Returns whether the condition came true in time.
@@ -48,9 +53,14 @@ final class GossipWait {
         .await(() -> condition.test(cluster.journal().latest()), limit);
   }
 
-  /// Lets gossip that the user is watching finish at full speed. It gives up if that takes long, as
-  /// it may on a link that loses almost everything.
+  /// Lets gossip that the user is watching finish at full speed, and the nodes log it. It gives up
+  /// on gossip that takes long, as it may on a link that loses almost everything.
   static void hurry(Cluster cluster) {
+    hurryGossip(cluster);
+    cluster.flushLogs();
+  }
+
+  private static void hurryGossip(Cluster cluster) {
     var before = cluster.journal().latest();
     if (Settling.isSettled(before)) {
       return;
@@ -60,9 +70,13 @@ final class GossipWait {
       return;
     }
     var time = cluster.time();
-    time.setHopNanos(Math.min(before.hopNanos(), cluster.clock().hopClusterNanos()));
+    long hopNanos = Math.min(before.hopNanos(), cluster.clock().hopClusterNanos());
+    time.setHopNanos(hopNanos);
     time.resume();
-    await(cluster, Settling::isSettled, HURRY_LIMIT);
+    var wait = new GossipWait(hopNanos, HURRY_LIMIT.minus(usualWait(hopNanos)));
+    if (!await(cluster, GossipWait::isOver, usualWait(hopNanos))) {
+      wait.skipUntilOver(cluster);
+    }
     time.setHopNanos(before.hopNanos());
     if (before.isPaused()) {
       time.pause();
@@ -83,7 +97,7 @@ final class GossipWait {
       return !isOutOfRounds(end);
     }
 
-    if (await(cluster, GossipWait::isOver, USUAL_WAIT.plusNanos(USUAL_HOPS * hopNanos))) {
+    if (await(cluster, GossipWait::isOver, usualWait(hopNanos))) {
       // Otherwise the next step could lose redundant messages, whose crosses clutter a diagram.
       await(
           cluster,
@@ -91,6 +105,14 @@ final class GossipWait {
           Duration.ofNanos(TRAILING_HOPS * hopNanos));
       return true;
     }
+    return skipUntilOver(cluster);
+  }
+
+  private static Duration usualWait(long hopNanos) {
+    return USUAL_WAIT.plusNanos(USUAL_HOPS * hopNanos);
+  }
+
+  private boolean skipUntilOver(Cluster cluster) {
     var scheduler = cluster.settings().host().scheduler();
     long endNanos = scheduler.nanoTime() + leftNanos;
     while (!await(cluster, GossipWait::isOver, SKIP_INTERVAL)) {

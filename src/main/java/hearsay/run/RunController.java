@@ -207,8 +207,12 @@ public final class RunController implements AutoCloseable {
     actHere("", sides -> sides.start(step), callback);
   }
 
-  private <T> void actHere(
-      String label, Action<CompletableFuture<T>> action, Callback<T> callback) {
+  private <T> void actHere(String label, Action<CompletableFuture<T>> steps, Callback<T> callback) {
+    Action<CompletableFuture<T>> action =
+        sides -> {
+          sides.holdLateLogs(false);
+          return steps.run(sides);
+        };
     submitStep(
         () -> {
           if (script.isLive()) {

@@ -86,13 +86,10 @@ public record Scene(
 
   /// Whether the scene shows the discovery server or acts on it, and so needs one from its start.
   boolean needsDiscovery() {
-    return steps.stream().anyMatch(it -> it.command() instanceof Step.OnDiscovery) || showsInside();
-  }
-
-  boolean showsInside() {
-    return cues.stream()
-        .anyMatch(
-            it -> it.content() instanceof Cue.Show(var stage, _) && stage == Cue.Stage.INSIDE);
+    return steps.stream().anyMatch(it -> it.command() instanceof Step.OnDiscovery)
+        || cues.stream()
+            .anyMatch(
+                it -> it.content() instanceof Cue.Show(var stage, _) && stage == Cue.Stage.INSIDE);
   }
 
   Scene withSetup(ClusterSettings other) {

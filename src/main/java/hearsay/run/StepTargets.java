@@ -51,6 +51,15 @@ public final class StepTargets {
     return main().journal().latest();
   }
 
+  /// See [Cluster#holdLateLogs].
+  void holdLateLogs(boolean isHeld) {
+    for (var engine : engines) {
+      if (engine instanceof Cluster cluster) {
+        cluster.holdLateLogs(isHeld);
+      }
+    }
+  }
+
   public String nextMessageName() {
     alignMessageNames();
     return "m" + main().asCluster().manual().nextMessageNumber();

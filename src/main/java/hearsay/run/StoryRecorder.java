@@ -121,10 +121,7 @@ public final class StoryRecorder implements AutoCloseable {
     if (!settle.test(cluster())) {
       throw run.latest().rounds().isOn() ? story.outOfRounds(last) : story.unsettled(last);
     }
-    if (run.script().live().scene().showsInside()) {
-      // A presenter's pause is long enough for the logs, which the stage draws.
-      cluster().nodes().forEach(cluster()::flushLog);
-    }
+    cluster().flushLogs();
     var fault = run.latest().ruleFaults().values().stream().findFirst();
     if (fault.isPresent()) {
       var reason = StoredText.translate(fault.get());

@@ -21,10 +21,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /// Gives the steps of a story their timing: concurrent ones with no delivery between them, and
-/// others after the gossip has settled. Its methods block. Not thread-safe.
+/// others after the gossip has settled and the logs are written. Its methods block. Not
+/// thread-safe.
 public final class StoryTiming {
   /// How long a message may take to cross its socket.
   private static final Duration SOCKET_LIMIT = Duration.ofSeconds(10);
+
+  /// How long a concurrent step waits for earlier messages to cross their sockets.
+  private static final Duration SENDING_LIMIT = Duration.ofSeconds(2);
 
   /// How long a message may take to be sent in answer to others, in addition to the hops.
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
@@ -32,8 +36,9 @@ public final class StoryTiming {
   /// The hops within which anti-entropy sends a message on a quiet link.
   private static final int HOPS = 10;
 
-  /// The least message delay at which a step can catch a moving message.
-  private static final long MIN_INTERCEPT_HOP_NANOS = 20_000_000L;
+  /// The least message delay at which a step can catch a moving message, and at which the messages
+  /// of concurrent updates arrive before anything that they cause.
+  private static final long MIN_HOP_NANOS = 20_000_000L;
 
   /// The most message delays for which the class watches the gossip between two steps of a press.
   private static final int WATCHED_HOPS = 60;
@@ -51,9 +56,12 @@ public final class StoryTiming {
 
   /// The shortest message delay at which these steps can be played.
   static long minHopNanos(List<Story.Entry> steps) {
-    return steps.stream().anyMatch(it -> it.command() instanceof Step.Intercept)
-        ? MIN_INTERCEPT_HOP_NANOS
-        : 0;
+    return steps.stream().anyMatch(StoryTiming::needsDelay) ? MIN_HOP_NANOS : 0;
+  }
+
+  private static boolean needsDelay(Story.Entry step) {
+    return step.command() instanceof Step.Intercept
+        || step.command().updates().size() > (step.isConcurrent() ? 0 : 1);
   }
 
   /// Whether no message with an update moves by itself during these steps.
@@ -82,6 +90,7 @@ public final class StoryTiming {
         rest = rest.subList(group.size(), rest.size());
         play(group);
         clusters.forEach(gossip::settle);
+        clusters.forEach(Cluster::flushLogs);
       }
       return Optional.empty();
     } catch (IOException
@@ -156,10 +165,14 @@ public final class StoryTiming {
     frozen.forEach(cluster -> cluster.clock().freeze());
     try {
       for (var entry : group) {
+        if (entry.isConcurrent()) { // or a crash would race with the sockets
+          frozen.forEach(it -> GossipWait.await(it, _ -> it.awaitsOnlyDelays(), SENDING_LIMIT));
+        }
         play((Step) entry.command(), entry.name());
       }
     } finally {
       frozen.forEach(cluster -> cluster.clock().unfreeze());
+      sides.holdLateLogs(true);
     }
   }
 

@@ -70,6 +70,7 @@ public final class NodeRunner implements AutoCloseable {
   private volatile boolean isStarted;
   private volatile boolean isWakeDue;
   private volatile boolean isLogDue;
+  private volatile boolean isLogHeld;
   private volatile int replicaCount;
 
   /// The result of the pending commit, held until the node's event loop handles it.
@@ -333,6 +334,11 @@ public final class NodeRunner implements AutoCloseable {
     return loop.awaitIdle(EVENT_TIMEOUT_NANOS) && log.awaitIdle(LogWriter.CLOSE_TIMEOUT_NANOS);
   }
 
+  /// Postpones the log's delayed writes until they are released.
+  public void holdLog(boolean isHeld) {
+    isLogHeld = isHeld;
+  }
+
   /// Simulates a process crash: resets the sockets and starts no further log write. Operations that
   /// are being logged get an unknown outcome. Waits up to 2 seconds for the log to be unlocked.
   /// Idempotent.
@@ -400,7 +406,11 @@ public final class NodeRunner implements AutoCloseable {
     }
     if (isLogDue) {
       isLogDue = false;
-      executor.logRemoteUpdates();
+      if (isLogHeld) {
+        log.cancelTimer(); // the idle loop sets it again
+      } else {
+        executor.logRemoteUpdates();
+      }
       return true;
     }
     mailbox.admit();

@@ -3,7 +3,6 @@ package hearsay.ui.model.steps;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.run.Callback;
-import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.run.Scene;
@@ -19,10 +18,8 @@ import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.setup.ClusterChoice;
-import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -38,8 +35,8 @@ public final class StoryPlayer {
   private final Notices notices;
   private final Captions captions;
 
-  /// The window's seed when each story began, which a scene's own seed may since have replaced.
-  private final Map<OpenStory, Long> seeds = new WeakHashMap<>();
+  /// The seed of a story that names none. It does not depend on what was shown before.
+  private final long seed;
 
   private Consumer<Lecture> onOpened = _ -> {};
 
@@ -58,6 +55,7 @@ public final class StoryPlayer {
     this.choice = choice;
     this.notices = notices;
     this.captions = captions;
+    seed = run.settings().seed();
   }
 
   /// Sets what hears of each story that has been opened, as opposed to revised.
@@ -138,8 +136,6 @@ public final class StoryPlayer {
     }
     choice.dismissConfirmation();
     var inherited = inherited(isRevision);
-    long seed =
-        isRevision ? seeds.getOrDefault(run.script().story(), inherited.seed()) : inherited.seed();
     Function<Story, ClusterSettings> base =
         it -> {
           var rule = it.ruleAfter(inherited.rule());
@@ -149,7 +145,6 @@ public final class StoryPlayer {
     Callback<Run> callback =
         Callback.of(
             started -> {
-              seeds.put(run.script().story(), seed);
               captions.clear();
               if (!isRevision && started.scene().title().isEmpty()) {
                 captions.showText(TEXTS.phrase("story.opened"));
@@ -175,10 +170,7 @@ public final class StoryPlayer {
             it -> it.rule().isCustom() && (code == null || !code.name().equals(it.ruleName())))) {
       return Optional.empty();
     }
-    var plain =
-        ClusterSettings.of(1)
-            .withGossip(first.gossip())
-            .withSeed(seeds.getOrDefault(run.script().story(), first.seed()));
+    var plain = ClusterSettings.of(1).withGossip(first.gossip()).withSeed(seed);
     var base = code == null ? plain : plain.withRule(code);
     return Optional.of(story -> base.withRule(story.ruleAfter(first.rule())));
   }
