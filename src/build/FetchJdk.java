@@ -2,8 +2,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.math.BigInteger;
+import java.net.Authenticator;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +21,8 @@ import java.util.zip.ZipFile;
 
 /// Downloads a JDK, checks it and unpacks it. The arguments are the archive's address, its SHA-256
 /// and the folder to create, which appears either complete or not at all. Progress goes to standard
-/// output, and the reason for a failure to standard error.
+/// output, and the reason for a failure to standard error. The variables `HEARSAY_PROXY_HOST`,
+/// `_PORT`, `_USER` and `_PASSWORD` may name an HTTP proxy.
 ///
 /// This runs on the old Java that started Maven, so it uses nothing newer than Java 11.
 final class FetchJdk {
@@ -81,7 +87,7 @@ final class FetchJdk {
   /// Saves the archive, and returns its SHA-256 in hexadecimal.
   private static String download(URI address, Path archive)
       throws IOException, NoSuchAlgorithmException {
-    var connection = address.toURL().openConnection();
+    var connection = open(address);
     connection.setConnectTimeout(TIMEOUT_MILLIS);
     connection.setReadTimeout(TIMEOUT_MILLIS);
     if (connection instanceof HttpURLConnection) {
@@ -96,6 +102,40 @@ final class FetchJdk {
       copy(body, file, connection.getContentLengthLong());
     }
     return String.format("%064x", new BigInteger(1, digest.digest()));
+  }
+
+  private static URLConnection open(URI address) throws IOException {
+    var host = System.getenv("HEARSAY_PROXY_HOST");
+    if (host == null) {
+      return address.toURL().openConnection();
+    }
+    var user = System.getenv("HEARSAY_PROXY_USER");
+    if (user != null) {
+      logInToProxy(user, System.getenv("HEARSAY_PROXY_PASSWORD"));
+    }
+    int port = Integer.parseInt(System.getenv("HEARSAY_PROXY_PORT"));
+    var proxy = new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(host, port));
+    return address.toURL().openConnection(proxy);
+  }
+
+  private static void logInToProxy(String user, String password) {
+    // By default, Java refuses Basic authentication for an HTTPS tunnel. Maven allows it.
+    System.setProperty("jdk.http.auth.tunneling.disabledSchemes", "");
+    Authenticator.setDefault(
+        new Authenticator() {
+          private boolean hasAnswered;
+
+          @Override
+          protected PasswordAuthentication getPasswordAuthentication() {
+            // Java remembers a right password. It would try a wrong one 20 times, which can lock
+            // the account.
+            if (getRequestorType() != RequestorType.PROXY || hasAnswered) {
+              return null;
+            }
+            hasAnswered = true;
+            return new PasswordAuthentication(user, password.toCharArray());
+          }
+        });
   }
 
   /// Copies `length` bytes and prints the percentage, or copies all if `length` is negative.
