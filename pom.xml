@@ -29,6 +29,8 @@
     <hearsay.args/>
     <!-- JVM options: mvn javafx:run "-Dhearsay.java=-Xmx16g". A newer JDK may lack some of the default ones. -->
     <hearsay.java>-XX:+IgnoreUnrecognizedVMOptions @src/main/launcher/window.options</hearsay.java>
+    <!-- CVE-2026-114938; see docs/security.md. It is not part of hearsay.java, which a user may replace. -->
+    <hearsay.base64>-XX:-UseBASE64Intrinsics</hearsay.base64>
     <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
@@ -244,6 +246,7 @@
             <option>--enable-native-access=javafx.graphics,hearsay</option>
             <option>${hearsay.windowClass}</option>
             <option>-Dpicocli.trimQuotes=true</option>
+            <option>${hearsay.base64}</option>
             <option>${hearsay.java}</option>
           </options>
         </configuration>
@@ -675,6 +678,7 @@
                   <javaOptions>
                     <javaOption>--enable-native-access=javafx.graphics,hearsay</javaOption>
                     <javaOption>${hearsay.windowClass}</javaOption>
+                    <javaOption>${hearsay.base64}</javaOption>
                   </javaOptions>
                 </configuration>
               </execution>

@@ -2,12 +2,15 @@ package hearsay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.platform.Base64Intrinsics;
 import hearsay.journal.file.SessionFile;
 import hearsay.story.StoryFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,27 @@ class NativeLaunchersTest {
     var limit = find("-Xmx\\w+", JPACKAGE.resolve(file)).getLast();
 
     assertThat(find(branch, LINUX.resolve("hearsay")).getFirst()).endsWith(limit);
+  }
+
+  @Test
+  void everyLauncherSwitchesTheBase64IntrinsicsOff() throws IOException {
+    assertThat(find("(?s)\\nexec .*", LINUX.resolve("hearsay")))
+        .singleElement()
+        .asString()
+        .contains(Base64Intrinsics.OFF);
+    assertThat(Path.of("pom.xml"))
+        .content()
+        .contains("<hearsay.base64>" + Base64Intrinsics.OFF, "<javaOption>${hearsay.base64}");
+    // An additional launcher that has Java options inherits none from the main launcher.
+    try (var launchers = Files.newDirectoryStream(JPACKAGE, "*.properties")) {
+      for (var file : launchers) {
+        var launcher = new Properties();
+        launcher.load(new StringReader(Files.readString(file)));
+        assertThat(launcher.getProperty("java-options", Base64Intrinsics.OFF).split(" "))
+            .as("%s", file)
+            .contains(Base64Intrinsics.OFF);
+      }
+    }
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package hearsay.cli.support;
 
+import hearsay.base.platform.Base64Intrinsics;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class SelfLauncher {
     if (!Path.of(program).getFileName().toString().matches("javaw?(\\.exe)?")) {
       return command; // the packaged launcher supplies the JVM arguments
     }
+    command.add(Base64Intrinsics.OFF);
     var module = SelfLauncher.class.getModule();
     if (!module.isNamed()) {
       command.addAll(List.of("-cp", System.getProperty("java.class.path"), MAIN_CLASS));

@@ -2,6 +2,7 @@ package hearsay.cluster.process;
 
 import hearsay.base.file.TextFile;
 import hearsay.base.platform.AotCache;
+import hearsay.base.platform.Base64Intrinsics;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ final class EngineLauncher {
     var java = environment.getOrDefault("HEARSAY_JAVA", "");
     var command = new ArrayList<>(List.of(java.isEmpty() ? configuredJava(home) : java));
     command.addAll(AotCache.options(home.resolve("node.aot")));
+    command.add(Base64Intrinsics.OFF);
     command.addAll(List.of("-cp", home.resolve("lib") + File.separator + "*", "@" + arguments));
     return List.copyOf(command);
   }

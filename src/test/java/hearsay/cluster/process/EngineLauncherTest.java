@@ -2,6 +2,7 @@ package hearsay.cluster.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.platform.Base64Intrinsics;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ class EngineLauncherTest {
     assertThat(EngineLauncher.command(home, Map.of()))
         .startsWith("C:\\Program Files\\java.exe", "-XX:AOTCache=" + cache)
         .containsSequence("-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching")
+        .contains(Base64Intrinsics.OFF)
         .endsWith("@" + arguments);
     assertThat(EngineLauncher.command(home, Map.of("HEARSAY_JAVA", "other"))).startsWith("other");
   }

@@ -1,6 +1,7 @@
 package hearsay.verify.rule.program;
 
 import hearsay.base.platform.AotCache;
+import hearsay.base.platform.Base64Intrinsics;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
@@ -16,6 +17,7 @@ final class JavaLauncher {
 
   private static final List<String> OPTIONS =
       List.of(
+          Base64Intrinsics.OFF,
           "-Xmx1g",
           "-Xms64m",
           "-XX:+UseSerialGC",
@@ -54,7 +56,7 @@ final class JavaLauncher {
     }
   }
 
-  private static List<String> command() {
+  static List<String> command() {
     var home = Path.of(System.getProperty("java.home"));
     var command = new ArrayList<>(List.of(home.resolve("bin/java").toString()));
     command.addAll(OPTIONS);
