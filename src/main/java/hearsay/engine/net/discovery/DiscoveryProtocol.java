@@ -34,6 +34,8 @@ final class DiscoveryProtocol {
 
   private static final Duration MIN_TIMEOUT = Duration.ofMillis(500);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(2);
+  private static final HeartbeatSchedule DEFAULT_SCHEDULE =
+      HeartbeatSchedule.ofTtl(DiscoveryServer.DEFAULT_TTL.toMillis());
   private static final Pattern ETAG = Pattern.compile("(W/)?\"[!#-~]{0,100}\"");
 
   private static final UUID PROCESS_SECRET = UUID.randomUUID();
@@ -44,11 +46,14 @@ final class DiscoveryProtocol {
   private final Listener listener;
   private boolean mayBeListed;
   private int failures;
-  private HeartbeatSchedule schedule =
-      HeartbeatSchedule.ofTtl(DiscoveryServer.DEFAULT_TTL.toMillis());
+  private HeartbeatSchedule schedule = DEFAULT_SCHEDULE;
   private String etag = "";
   private String currentTag = "";
   private Detail lastList = Detail.NONE;
+
+  /// Whether the server gave no TTL, like that of the blog post. That server also accepts the
+  /// heartbeats of a node that it has forgotten, so only the peer list shows a lost registration.
+  private boolean isMinimalServer;
 
   /// The secret needed to deregister. The client generates it, because a token issued by the server
   /// could be lost with the response.
@@ -132,12 +137,18 @@ final class DiscoveryProtocol {
 
   private boolean onRegistered(CallResult.Received received) {
     try {
-      var ttl = received.json().path("ttlMillis");
+      var answer = received.body().length == 0 ? Json.object() : received.json();
+      var ttl = answer.path("ttlMillis");
+      currentTag = answer.path("peersTag").asString("");
+      isMinimalServer = answer.isObject() && ttl.isMissingNode();
+      if (isMinimalServer) {
+        schedule = DEFAULT_SCHEDULE;
+        return succeeded(RequestType.REGISTER, Detail.of("discovery.registered"));
+      }
       if (!ttl.isIntegralNumber() || !ttl.canConvertToLong() || ttl.longValue() <= 0) {
         return failed(RequestType.REGISTER, Detail.of("discovery.no_ttl"));
       }
       schedule = HeartbeatSchedule.ofTtl(ttl.longValue());
-      currentTag = received.json().path("peersTag").asString("");
       return succeeded(RequestType.REGISTER, Detail.of("discovery.lapses", ttl.longValue() / 1e3));
     } catch (MalformedJsonException e) {
       return failed(
@@ -179,7 +190,11 @@ final class DiscoveryProtocol {
   private void onPeerList(CallResult.Received received) {
     try {
       etag = received.header("etag").filter(tag -> ETAG.matcher(tag).matches()).orElse("");
-      var listing = read(received).without(self);
+      var all = read(received);
+      if (isMinimalServer && !all.peers().contains(self)) {
+        mayBeListed = false;
+      }
+      var listing = all.without(self);
       lastList = listing.summary();
       notifyListener(() -> listener.peers(listing.peers()));
       succeeded(RequestType.PEERS, lastList);

@@ -171,10 +171,8 @@ class DiscoveryClientTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "",
         "<html>",
         "[]",
-        "{}",
         "7",
         "null",
         "{\"ttlMillis\":\"x\"}",
