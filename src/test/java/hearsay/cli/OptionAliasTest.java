@@ -40,9 +40,10 @@ class OptionAliasTest {
 
   @Test
   @Tag("long")
-  void jsonKeepsItsSpellingOfTheReplayCommand() {
-    assertThat(output("simulate --seed 1 --nodes 2 --bug addition --json"))
-        .contains("--bug addition --open", "--mistake addition --open\"");
+  void jsonGivesTheReplayCommandWithTheCurrentNames() {
+    assertThat(output("simulate --seed 1 --nodes 2 --mistake addition --json"))
+        .contains("--bug addition --open\"")
+        .doesNotContain("--mistake");
   }
 
   @ParameterizedTest

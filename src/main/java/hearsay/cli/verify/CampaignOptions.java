@@ -160,16 +160,7 @@ final class CampaignOptions implements CommandFiles.User {
     if (!isJson) {
       result.lines().forEach(textOut()::println);
     }
-    return result.json(missed, failure -> withAliases(command(failure.seed(), nodes)) + " --open");
-  }
-
-  /// Rewrites a command line to use the older option names, which every release accepts. The result
-  /// is included in the JSON output.
-  private static String withAliases(String command) {
-    return command
-        .replace("--bug", "--mistake")
-        .replace("early-ack", "haste")
-        .replace("versioned", "part0");
+    return result.json(missed, failure -> command(failure.seed(), nodes) + " --open");
   }
 
   private void print(ObjectNode json) {

@@ -188,8 +188,7 @@ class SimulateCommandTest {
     assertThat(broken.path("law").asString()).isNotEmpty();
     assertThat(broken.path("replay").asString())
         .isEqualTo(
-            "hearsay simulate --seed %d --mistake sums --open"
-                .formatted(broken.path("seed").asLong()));
+            "hearsay simulate --seed %d --bug sums --open".formatted(broken.path("seed").asLong()));
     assertThat(err.toString()).contains("violates an invariant", "Smallest counterexample found:");
   }
 
