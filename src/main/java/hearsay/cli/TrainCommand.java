@@ -1,5 +1,6 @@
 package hearsay.cli;
 
+import hearsay.base.file.TemporaryFolders;
 import hearsay.cli.support.Display;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -16,7 +17,6 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -49,7 +49,7 @@ final class TrainCommand implements Callable<Integer> {
   public Integer call() throws IOException {
     var nowhere = new PrintWriter(Writer.nullWriter());
     RootCommand.execute(nowhere, nowhere, INVALID_ARGS);
-    var log = Files.createTempDirectory("hearsay-train-");
+    var log = TemporaryFolders.create("train");
     runNode(log);
     runNode(log); // the second run exercises recovery
     if (isWithWindow) {
@@ -58,12 +58,7 @@ final class TrainCommand implements Callable<Integer> {
       settings.save(LabSettings.DEFAULT);
       settings.load();
     }
-    try (var files = Files.newDirectoryStream(log)) {
-      for (var file : files) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(log);
+    TemporaryFolders.delete(log);
     if (isWithWindow) {
       Display.useHeadless();
       loadDisplay();

@@ -9,14 +9,12 @@ import hearsay.base.file.SubmissionFolder.Item;
 import hearsay.base.file.SubmissionFolder.Wanted;
 import hearsay.base.text.Texts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,8 +75,8 @@ final class UnpackedZips implements AutoCloseable {
   /// Returns the folder that holds the archive's entries.
   Path unpack(Path archive) throws IOException {
     try (var zip = open(archive)) {
-      var root = Files.createTempDirectory("hearsay-submissions");
-      deletions.add(new ExitAction(() -> delete(root)));
+      var root = TemporaryFolders.create("submissions");
+      deletions.add(new ExitAction(() -> TemporaryFolders.delete(root)));
       listings.put(root, new ArrayList<>());
       var environments =
           zip.stream()
@@ -190,16 +188,6 @@ final class UnpackedZips implements AutoCloseable {
   /// No safe name has a number sign, so this one is free.
   private Path numbered(Path folder, String extension) {
     return folder.resolve("entry#" + entries + extension);
-  }
-
-  private static void delete(Path root) {
-    try (var files = Files.walk(root)) {
-      for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
-    } catch (IOException | UncheckedIOException _) {
-      // A leftover temporary file must not cost the marks.
-    }
   }
 
   @Override

@@ -3,6 +3,7 @@ package hearsay.cli.verify;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.file.TemporaryFolders;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberRange;
@@ -36,16 +37,13 @@ import hearsay.verify.simulation.Simulation;
 import hearsay.verify.simulation.SimulationBatch;
 import hearsay.verify.simulation.SimulationSettings;
 import hearsay.verify.simulation.Violation;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -362,10 +360,8 @@ final class CampaignOptions implements CommandFiles.User {
 
   /// Returns a temporary path that is deleted on exit, including after Ctrl-C.
   private static Path temporaryFile(String name) throws IOException {
-    var folder = Files.createTempDirectory("hearsay-");
-    var file = folder.resolve(name);
-    var _ =
-        ShutdownHooks.add(() -> Stream.of(file, folder).map(Path::toFile).forEach(File::delete));
-    return file;
+    var folder = TemporaryFolders.create("simulation");
+    var _ = ShutdownHooks.add(() -> TemporaryFolders.delete(folder));
+    return folder.resolve(name);
   }
 }
