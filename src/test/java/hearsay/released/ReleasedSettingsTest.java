@@ -43,7 +43,7 @@ class ReleasedSettingsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"d2558802", "0743e595", "33c1c0d5e"})
+  @ValueSource(strings = {"d2558802", "0743e595", "33c1c0d5e", "c565a9246"})
   void progressSurvivesLoadingAndSaving(String release, @TempDir Path scratch) throws IOException {
     var stored = Samples.ROOT.resolve(release).resolve("settings.json");
     var file = new SettingsFile(Files.copy(stored, scratch.resolve("settings.json")));
@@ -58,7 +58,8 @@ class ReleasedSettingsTest {
     "a7cb4132, '', 0",
     "d2558802, '', 12",
     "0743e595, lose-an-update one-click, 6",
-    "33c1c0d5e, '', 1"
+    "33c1c0d5e, '', 1",
+    "c565a9246, crash-and-recover merge-maximum one-click two-at-once, 4"
   })
   void studyShowsFullScoresAsPassedAlsoAfterASave(
       String release, String passed, int completed, @TempDir Path scratch) throws IOException {
