@@ -261,7 +261,11 @@ class LoggedClusterTest {
     start(2, Rule.PN);
 
     try (var directories = Files.list(log("n1").getParent())) {
-      assertThat(directories.map(path -> path.getFileName().toString()).collect(Collectors.toSet()))
+      assertThat(
+              directories
+                  .filter(Files::isDirectory)
+                  .map(path -> path.getFileName().toString())
+                  .collect(Collectors.toSet()))
           .isEqualTo(Set.copyOf(cluster.nodes()));
     }
   }
