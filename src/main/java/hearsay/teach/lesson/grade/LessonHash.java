@@ -7,6 +7,7 @@ import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.function.Function;
 import java.util.zip.CRC32;
 
 /// A hash of what a lesson variant asks and does. It detects an accidental change, not a forgery.
@@ -17,6 +18,16 @@ public final class LessonHash {
   private LessonHash() {}
 
   public static String of(Lesson lesson) {
+    return of(lesson, text -> text.in(LocalizedText.ENGLISH));
+  }
+
+  /// Returns a hash that also ignores the texts of pages and questions. Those of choices count,
+  /// because an answer names a choice by its position.
+  static String withoutWording(Lesson lesson) {
+    return of(lesson, _ -> "");
+  }
+
+  private static String of(Lesson lesson, Function<LocalizedText, String> wording) {
     var setup = lesson.setup();
     var parts = new ArrayList<String>();
     parts.add(setup.rule().keyword() + " " + setup.topology().text());
@@ -25,13 +36,13 @@ public final class LessonHash {
       parts.add(setup.gossipMode() + " " + setup.seed());
     }
     for (var page : lesson.pages()) {
-      parts.add(page.text().in(LocalizedText.ENGLISH));
+      parts.add(wording.apply(page.text()));
       page.commands().forEach(command -> parts.add(command.toString()));
       switch (page.task()) {
         case Task.Read _ -> {}
         case Task.Turn turn -> parts.add(turn.goal().text());
         case Task.Question question -> {
-          parts.add(question.text().in(LocalizedText.ENGLISH));
+          parts.add(wording.apply(question.text()));
           parts.add(question.answer().text());
           question.options().forEach(option -> parts.add(option.text().in(LocalizedText.ENGLISH)));
         }

@@ -6,7 +6,9 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.expression.Value;
+import hearsay.teach.lesson.grade.BundledVersions;
 import hearsay.teach.lesson.grade.LessonHash;
+import hearsay.teach.lesson.grade.LessonStamp;
 import hearsay.teach.lesson.play.AnswerKey;
 import hearsay.teach.lesson.play.PageVisit;
 import hearsay.teach.lesson.play.Phase;
@@ -56,9 +58,10 @@ final class SavedPages {
   static Optional<Progress> read(SavedAttempt saved, Lesson lesson) {
     int entered = saved.pages().size();
     int pages = lesson.pages().size();
-    if (!saved.hash().equals(LessonHash.of(lesson))
-        || entered > pages
-        || entered < (saved.isFinished() ? pages : 1)) {
+    var stamp = new LessonStamp(saved.hash(), saved.seed().value());
+    boolean fits =
+        saved.hash().equals(LessonHash.of(lesson)) || BundledVersions.isRewordedAs(stamp, lesson);
+    if (!fits || entered > pages || entered < (saved.isFinished() ? pages : 1)) {
       return Optional.empty();
     }
     var visits = new ArrayList<PageVisit>();

@@ -3,6 +3,7 @@ package hearsay.teach.lesson.grade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
@@ -108,6 +109,27 @@ class BundledVersionsTest {
     try (var files = Files.list(KEPT)) {
       assertThat(files).isNotEmpty().allMatch(it -> texts.contains(contentOf(it)));
     }
+  }
+
+  @ParameterizedTest
+  @MethodSource("changed")
+  void anAttemptStaysValidOnlyIfItsLessonWasJustReworded(Path file) {
+    var released = read(file);
+    var today = current(released.id());
+    boolean hasSameMarks = identities(released).getFirst().equals(identities(today).getFirst());
+
+    assertThat(BundledVersions.isRewordedAs(LessonStamp.of(released, SEED), today))
+        .as("%s", file)
+        .isEqualTo(hasSameMarks && choices(released).equals(choices(today)));
+  }
+
+  private static List<String> choices(Lesson lesson) {
+    return lesson.pages().stream()
+        .flatMap(
+            page ->
+                page.task() instanceof Task.Question it ? it.options().stream() : Stream.empty())
+        .map(option -> option.text().in(LocalizedText.ENGLISH))
+        .toList();
   }
 
   private static String contentOf(Path file) {
