@@ -9,6 +9,7 @@ import hearsay.ui.graph.flight.FeaturedMessage;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.presentation.Concealed;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ public final class ShownBytes {
   private static final Texts BYTES = Texts.of(ShownBytes.class, "bytes");
 
   /// What a panel is made from. The title changes with the language and the nodes' names.
-  private record Source(JournalEntry sent, String title) {}
+  private record Source(JournalEntry sent, String title, boolean hasLength) {}
 
   private final FeaturedMessage featured = new FeaturedMessage();
   private @Nullable Source source;
@@ -41,15 +42,18 @@ public final class ShownBytes {
       return hint(BYTES.get("none"));
     }
     var isPicked = picked != null && picked.original().equals(FeaturedMessage.sent(entry).frame());
-    var next = new Source(entry, title(entry, now, 0, isPicked));
+    var hasLength = !concealed.contains(Concealed.CONCLUSIONS);
+    var next = new Source(entry, title(entry, now, OptionalInt.empty(), isPicked), hasLength);
     if (!next.equals(source)) {
       source = next;
       var bytes = MessageBytes.of(journal, entry).orElse(null);
-      panel =
-          bytes == null
-              ? hint(BYTES.get("unknown"))
-              : new BytesPanel(
-                  title(entry, now, MessageBytes.length(bytes.message()), isPicked), bytes);
+      if (bytes == null) {
+        panel = hint(BYTES.get("unknown"));
+      } else {
+        var length =
+            hasLength ? OptionalInt.of(MessageBytes.length(bytes.message())) : OptionalInt.empty();
+        panel = new BytesPanel(title(entry, now, length, isPicked), bytes);
+      }
     }
     return panel;
   }
@@ -59,12 +63,13 @@ public final class ShownBytes {
   }
 
   private static String title(
-      JournalEntry entry, ClusterSnapshot now, int length, boolean isPicked) {
+      JournalEntry entry, ClusterSnapshot now, OptionalInt length, boolean isPicked) {
     var sent = FeaturedMessage.sent(entry);
     var from = now.displayName(sent.link().from(), entry.position());
     var to = now.displayName(sent.link().to(), entry.position());
     var type = MessageContent.name(sent.message().kind());
-    var title = now.names().in(BYTES.get("title", type, from, to, length));
+    var name = now.names().in(BYTES.get("title", type, from, to));
+    var title = length.isPresent() ? BYTES.get("length", name, length.getAsInt()) : name;
     return isPicked ? BYTES.get("picked", title) : title;
   }
 }

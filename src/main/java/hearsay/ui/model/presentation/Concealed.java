@@ -9,7 +9,8 @@ public enum Concealed {
   /// The bar's offers to change the gossip or restart a node, while a lesson has a task or question
   /// left.
   REMEDY,
-  /// Conclusions, such as the order of two events, while any question is open.
+  /// Conclusions, such as the order of two events or the length of a message, while any question is
+  /// open.
   CONCLUSIONS,
   /// The message bar's status, the verdicts on a partition's sides, and the table of their merge.
   STATUS,

@@ -17,6 +17,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.story.Stories;
 import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.presentation.Concealed;
 import java.io.IOException;
@@ -70,6 +71,20 @@ class ShownBytesTest {
 
     assertThat(title(null)).startsWith("PULL from n3 to n2");
     assertThat(panel(null, Concealed.TRAFFIC).title()).isEqualTo(BYTES.get("none"));
+  }
+
+  @Test
+  void anOpenQuestionHidesTheLengthButNotTheBytes() throws Exception {
+    var journal = Stories.record(Rule.VERSIONED, "n1+1>m1; m1>n2").journal();
+    var shown = new ShownBytes();
+    var name = BYTES.get("title", "PUSH", "n1", "n2");
+
+    var asking = shown.at(journal, journal.latest(), null, Set.of(Concealed.CONCLUSIONS));
+    var answered = shown.at(journal, journal.latest(), null, Set.of());
+
+    assertThat(((BytesPanel) asking).title()).isEqualTo(name);
+    assertThat(((BytesPanel) asking).bytes()).isNotNull();
+    assertThat(((BytesPanel) answered).title()).isEqualTo(BYTES.get("length", name, 13));
   }
 
   @Test
