@@ -46,10 +46,8 @@ record Describer(Replicas replicas, boolean isAligned) {
     if (!all.order().hasBuffer()) {
       return List.of();
     }
-    var buffer = all.buffer(node);
-    var rows =
-        new ArrayList<>(node.isRunning() ? buffer(buffer) : List.of(delivered(buffer.vector())));
-    rows.add(Row.text(node.isRunning() ? bufferNote(node, all) : ""));
+    var rows = new ArrayList<>(buffer(all.buffer(node)));
+    rows.add(Row.text(bufferNote(node, all)));
     return rows;
   }
 

@@ -21,13 +21,17 @@ import org.jspecify.annotations.Nullable;
 /// What a state or a message holds, as a value and labelled rows in the current language. Views
 /// draw a row by its [Kind], and do not know the rule.
 ///
-/// @param value the number, or the items of a cart; empty for a message without a whole state
+/// @param value the number, or the items of a cart; empty for a message without a whole state, and
+///   for a node that is down
 public record Description(String value, List<Row> rows) {
   private static final Texts ROWS = Texts.of(Description.class, "rows");
 
   /// The rows that show what a state consists of, so that its value adds nothing.
   private static final Set<Kind> CONTENTS =
       Set.of(Kind.ENTRIES, Kind.SIBLING, Kind.DOTS, Kind.PRINTED, Kind.DELIVERED);
+
+  /// What a node that is down holds. Its snapshot keeps the last state only to tell what is lost.
+  public static final Description EMPTY = new Description("", List.of());
 
   public Description {
     rows = List.copyOf(rows);
@@ -70,6 +74,8 @@ public record Description(String value, List<Row> rows) {
     MISSING,
     /// The entry is empty on every node.
     UNUSED,
+    /// The entry is empty, and the opened card's node does not know that its replica exists.
+    UNKNOWN,
     UNCONFIRMED,
     POINTED_AT
   }
@@ -201,8 +207,19 @@ public record Description(String value, List<Row> rows) {
   /// Entries have the same columns on every node, and are left out in a large cluster. A node that
   /// broadcasts operations merges no entries, and so shows none.
   public static Description of(NodeSnapshot node, Replicas replicas) {
-    return new Description(
-        value(node, NodeNames::number), new Describer(replicas, true).node(node));
+    return node.isDown()
+        ? EMPTY
+        : new Description(value(node, NodeNames::number), new Describer(replicas, true).node(node));
+  }
+
+  /// Describes a node without its neighbours: it has only its own entries, and no notes. A node of
+  /// a trace has only a value.
+  public static Description alone(NodeSnapshot node, Replicas replicas) {
+    if (node.isDown() || node.isTraced()) {
+      return new Description(value(node, NodeNames::number), List.of());
+    }
+    var buffer = replicas.broadcasts().map(all -> all.buffer(node));
+    return of(node.state(), buffer.orElse(null), replicas);
   }
 
   /// Returns the rows of a state that a node had, in the columns that nodes have now.
@@ -222,20 +239,25 @@ public record Description(String value, List<Row> rows) {
     };
   }
 
-  /// Returns the value that a node shows, or "?" if an external node has not told it.
+  /// Returns the value that a node shows, or "?" if an external node has not told it. It is empty
+  /// if the node is down.
   public static String value(NodeSnapshot node, Function<BigInteger, String> format) {
+    if (node.isDown()) {
+      return "";
+    }
     return switch (node.state()) {
       case CounterState _ -> node.hasKnownValue() ? format.apply(node.shownValue()) : "?";
       case CartState cart -> value(cart, format);
     };
   }
 
-  /// Describes any one node, which tells a layout or a legend what kinds of rows to expect.
+  /// Returns the rows of any one node as if it were running. They tell a layout or a legend what
+  /// kinds of rows to expect.
   public static Description sample(ClusterSnapshot snapshot) {
     return snapshot.nodes().values().stream()
         .findFirst()
-        .map(node -> of(node, Replicas.of(snapshot)))
-        .orElse(new Description("", List.of()));
+        .map(node -> new Description("", new Describer(Replicas.of(snapshot), true).node(node)))
+        .orElse(EMPTY);
   }
 
   public List<Row> rows(Kind kind) {

@@ -87,6 +87,11 @@ public final class Replicas {
         snapshot);
   }
 
+  /// Whether the replica's node has had another replica ID before.
+  public boolean isLaterIncarnation(ActorId replica) {
+    return incarnations.containsKey(replica);
+  }
+
   /// Incarnation numbers are random, so their order is inferred from the acknowledged updates.
   private static Map<ActorId, Integer> incarnations(
       ClusterSnapshot snapshot, Set<ActorId> all, Set<ActorId> current) {

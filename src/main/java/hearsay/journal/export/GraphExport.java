@@ -42,17 +42,19 @@ final class GraphExport {
   }
 
   private static String value(NodeSnapshot node) {
-    return node.hasKnownValue() ? ExportedValue.of(node) : "?";
+    return node.isDown() ? "" : node.hasKnownValue() ? ExportedValue.of(node) : "?";
   }
 
   private static String version(NodeSnapshot node) {
+    if (node.isDown()) {
+      return "";
+    }
     return node.hasKnownValue() && !node.isTraced() ? node.shownVersion().toString() : "?";
   }
 
   /// Returns the lines of a node's description, except those that its version sums up.
   private static String rows(NodeSnapshot node, Replicas replicas) {
-    var buffer = replicas.broadcasts().filter(_ -> node.isRunning()).map(all -> all.buffer(node));
-    return Description.of(node.state(), buffer.orElse(null), replicas).rows().stream()
+    return Description.alone(node, replicas).rows().stream()
         .filter(row -> row.kind() != Kind.ENTRIES && row.kind() != Kind.VERSION)
         .flatMap(row -> row.lines().stream())
         .map(line -> "\n" + line)
@@ -61,7 +63,11 @@ final class GraphExport {
 
   /// Returns a node's vector, as `(1, 0, 0)`. It is empty unless the nodes broadcast operations.
   private static String vector(ClusterSnapshot snapshot, NodeSnapshot node) {
-    return snapshot.broadcasts().map(it -> it.text(it.buffer(node).vector())).orElse("");
+    return snapshot
+        .broadcasts()
+        .filter(_ -> node.isRunning())
+        .map(it -> it.text(it.buffer(node).vector()))
+        .orElse("");
   }
 
   /// Lists a node's buffered operations, as `m2: -1 (1, 1, 0); +1 (2, 1, 0)`.
@@ -167,11 +173,14 @@ final class GraphExport {
     for (var node : nodes(snapshot)) {
       var version = version(node);
       var vector = vector(snapshot, node);
-      var detail = version.equals("?") || !vector.isEmpty() ? "" : " (v" + version + ")";
+      var detail =
+          version.equals("?") || version.isEmpty() || !vector.isEmpty()
+              ? ""
+              : " (v" + version + ")";
       var label =
           snapshot.names().name(snapshot.displayName(node.name()))
               + "\n"
-              + value(node)
+              + (node.isDown() ? state(snapshot, node) : value(node))
               + detail
               + rows(node, replicas);
       var attributes =

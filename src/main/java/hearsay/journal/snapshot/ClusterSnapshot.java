@@ -9,6 +9,7 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
@@ -200,6 +201,20 @@ public record ClusterSnapshot(
       }
     }
     return NodeNames.sorted(blank);
+  }
+
+  /// Returns a node's own table of peers, which is empty while it is down. The journal does not
+  /// record that a node removes a peer, which it does when their link goes or the peer departs.
+  public Map<String, PeerState> peersOf(NodeSnapshot node) {
+    return node.peers().entrySet().stream()
+        .filter(it -> !node.isDown() && isStillPeer(node.name(), it.getKey()))
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+  }
+
+  /// An external peer is named by its address, and has no link until it has been reached.
+  private boolean isStillPeer(String node, String peer) {
+    return links.containsKey(new Link(node, peer))
+        || (peer.contains(":") && environment.departedFrom(peer).isEmpty());
   }
 
   /// Whether a running node stands alone because the discovery server has not given it a peer list.

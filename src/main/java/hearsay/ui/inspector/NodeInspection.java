@@ -9,7 +9,6 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.LogRecord;
@@ -51,6 +50,12 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     }
     var sections = new ArrayList<Section>();
     sections.add(identity());
+    if (node.isDown()) {
+      sections.add(Section.of(TEXTS.get("state"), Row.text(TEXTS.get("state.emptied"))));
+      requests().ifPresent(sections::add);
+      sections.add(log());
+      return new Inspection(title(), address(), state(node), tone(), sections, actions());
+    }
     var fault = context.snapshot().ruleFaults().get(node.name());
     if (fault != null) {
       sections.add(StateSections.fault(fault));
@@ -60,7 +65,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     sections.addAll(state(TEXTS.get(buffer.isPresent() ? "vector.applied" : "vector")));
     requests().ifPresent(sections::add);
     var other = context.snapshot().nodes().get(compared);
-    if (other != null && !compared.equals(node.name())) {
+    if (other != null && !other.isDown() && !compared.equals(node.name())) {
       sections.addAll(MergeSection.all(context.snapshot(), node, other));
     }
     sections.add(SocketsSection.of(context, node));
@@ -185,21 +190,15 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
     return Section.of("", SectionColumn.FACTS, rows);
   }
 
-  /// Whether a peer should still be listed. A local peer counts as removed once its link is gone.
-  /// External peers are named by address and are always listed.
-  private boolean isStillPeer(String peer) {
-    return peer.contains(":") || context.snapshot().link(new Link(node.name(), peer)).isPresent();
-  }
-
   /// Lists peers grouped by state, so that at most three rows are needed.
   private Section peers() {
     var rows = new ArrayList<Row>();
+    var peers = context.snapshot().peersOf(node);
     for (var state : PeerState.values()) {
       var names =
-          node.peers().entrySet().stream()
+          peers.entrySet().stream()
               .filter(peer -> peer.getValue() == state)
               .map(Map.Entry::getKey)
-              .filter(this::isStillPeer)
               .toList();
       if (!names.isEmpty()) {
         rows.add(Row.labelled(EventFields.constantName(state), NodeNames.list(names)));
@@ -209,9 +208,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
       rows.add(Row.text(TEXTS.get("peers.none")));
     }
     // A node without peers runs no rounds.
-    if (node.isRunning()
-        && context.snapshot().rule().hasAntiEntropy()
-        && node.peers().keySet().stream().anyMatch(this::isStillPeer)) {
+    if (node.isRunning() && context.snapshot().rule().hasAntiEntropy() && !peers.isEmpty()) {
       rows.add(Row.labelled(TEXTS.get("peers.round"), rounds()));
     }
     return Section.of(TEXTS.get("peers"), SectionColumn.FACTS, rows);
@@ -284,7 +281,8 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   private Action compare() {
     var others =
         NodeNames.sorted(context.snapshot().nodes().keySet()).stream()
-            .filter(name -> !name.equals(node.name()))
+            .filter(name -> !name.equals(node.name()) && !node.isDown())
+            .filter(name -> !context.snapshot().node(name).orElseThrow().isDown())
             .toList();
     return new Action(
         TEXTS.get("do.compare"), new Action.Command.Compare(others), !others.isEmpty());

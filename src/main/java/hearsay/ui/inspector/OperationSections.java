@@ -36,7 +36,7 @@ record OperationSections(Broadcasts all, Replicas replicas) {
   Section node(NodeSnapshot node) {
     var buffer = all.buffer(node);
     var rows = new ArrayList<>(vectorRows(buffer.vector()));
-    var buffered = node.isRunning() ? buffer.buffered() : List.<StampedOperation>of();
+    var buffered = buffer.buffered();
     buffered.stream()
         .limit(MAX_LISTED)
         .forEach(it -> rows.add(row(it, TEXTS.get("buffer.needs", names(all.awaited(node, it))))));

@@ -1,6 +1,7 @@
 package hearsay.ui.inspector;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.description.Description;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -41,7 +42,7 @@ final class TraceInspection {
   }
 
   static Inspection node(InspectionContext context, NodeSnapshot node) {
-    var value = node.hasKnownValue() ? InspectorFormat.number(node.shownValue()) : "?";
+    var value = Description.value(node, InspectorFormat::number);
     return new Inspection(
         context.snapshot().displayName(node.name()),
         "",
@@ -51,7 +52,7 @@ final class TraceInspection {
             Section.of(
                 "",
                 Row.text(TEXTS.get("node.traced.why")),
-                Row.labelled(TEXTS.get("node.traced.value"), value),
+                Row.labelled(TEXTS.get("node.traced.value"), value.isEmpty() ? "–" : value),
                 Row.labelled(
                     TEXTS.get("node.traced.last"), StoredText.translate(node.activity())))),
         List.of());

@@ -84,13 +84,15 @@ final class TwinSection {
   private static String stateText(@Nullable NodeSnapshot node) {
     if (node == null) {
       return "–";
+    } else if (node.isDown()) {
+      return TEXTS.get("node.crashed");
     }
     var shown = Description.value(node, NodeNames::number);
     return TEXTS.get("beside.says", shown, NodeNames.number(node.shownVersion()));
   }
 
   private static String missingText(@Nullable NodeSnapshot one, @Nullable NodeSnapshot other) {
-    if (one == null || other == null) {
+    if (one == null || other == null || one.isDown() || other.isDown()) {
       return "";
     }
     var here = missing(one.state(), other.state());

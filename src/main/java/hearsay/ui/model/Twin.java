@@ -5,10 +5,9 @@ import hearsay.cluster.Engine;
 import hearsay.cluster.link.Partitions;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.Capability;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.description.Description;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.run.RunController;
@@ -292,11 +291,8 @@ public final class Twin implements Comparison {
     return differing;
   }
 
-  private static Object value(NodeSnapshot node) {
-    return switch (node.state()) {
-      case CounterState counter -> counter.value();
-      case CartState cart -> cart.items();
-    };
+  private static String value(NodeSnapshot node) {
+    return Description.value(node, Object::toString);
   }
 
   /// Moves the comparison cluster's timeline to the step and the time that the main view shows.

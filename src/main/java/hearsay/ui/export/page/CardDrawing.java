@@ -127,7 +127,9 @@ final class CardDrawing {
 
   private void drawContent(Markup svg, CardState state) {
     var cart = state.content().cart();
-    if (!state.emptied().isEmpty() || (state.isOpened() && hasPair(state))) {
+    if (!state.emptied().isEmpty()) {
+      drawEmptied(svg, state.emptied());
+    } else if (state.isOpened() && hasPair(state)) {
       drawMemory(svg, state);
     } else if (cart == null) {
       drawCounter(svg, state);
@@ -139,6 +141,16 @@ final class CardDrawing {
         double room = width - 3 * pad - chip;
         svg.write(cart.clock(), "clock warning", width - pad, pad + header / 2, 0.95 * em, room);
       }
+    }
+  }
+
+  /// The text stands below the name. It is left out of a card that is too small for it.
+  private void drawEmptied(Markup svg, String text) {
+    double top = pad + header;
+    double free = shape.metrics.memoryHeight() - top;
+    double room = width - 2 * pad;
+    if (svg.fits(text, room) && shape.smallest <= free) {
+      svg.write(text, "emptied warning", width / 2, top + free / 2, Math.min(free, 1.2 * em), room);
     }
   }
 
@@ -192,15 +204,6 @@ final class CardDrawing {
     double left = pad + (!isLow ? 0 : hasTitle ? indent : chip);
     double top = pad + (isLow ? 0 : header);
     double room = width - pad - left;
-    if (!state.emptied().isEmpty()) {
-      // Without a title, the line below the name has the card's whole width.
-      double x = hasTitle ? left + room / 2 : width / 2;
-      double y = ((hasTitle ? top : top + header) + height) / 2;
-      if (svg.fits(state.emptied(), hasTitle ? room : width)) {
-        svg.write(state.emptied(), "emptied warning", x, y, 1.2 * em, hasTitle ? room : width);
-      }
-      return;
-    }
     double half = Math.max(room, Math.min(labelsWidth, width - 2 * pad)) / 2;
     // Without labels, the version keeps its letter.
     boolean hasLabels = labels.stream().allMatch(it -> svg.fits(it, half));

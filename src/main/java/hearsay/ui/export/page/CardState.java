@@ -10,7 +10,7 @@ import hearsay.ui.graph.model.GossipRole;
 /// @param below the outcome of a request, or the node's status
 /// @param heard the round in which the node heard a rumour
 /// @param isOpened whether the card is the node's memory, on the *Inside* stage
-/// @param emptied what an opened card says instead of its state
+/// @param emptied what the card of a node that is down says instead of a state
 record CardState(
     String value,
     String disc,

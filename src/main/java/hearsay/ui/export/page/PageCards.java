@@ -90,7 +90,7 @@ final class PageCards {
     for (var name : NodeNames.sorted(models.keySet())) {
       var model = Objects.requireNonNull(models.get(name));
       var _ = nodes.indexOf(name);
-      boolean isOpened = marks.replays().containsKey(name);
+      boolean isOpened = marks.isOpened(name);
       var card = isOpened ? model.without(concealed).opened() : model.without(concealed);
       var state = state(card, isOpened, hasRows);
       track(states, name).set(millis, cards.indexOf(new Card(state, json(card, state, now))));
@@ -125,7 +125,7 @@ final class PageCards {
         card.isDown() || card.isGone(),
         isHarmed,
         isOpened,
-        isOpened && card.isEmptied() ? card.emptiedText() : "");
+        card.emptiedText());
   }
 
   private static ObjectNode json(CardModel card, CardState state, ClusterSnapshot now) {

@@ -243,6 +243,7 @@ final class PageData {
         StepSize.STATE.stopsAt(event)
             || shown.hasSeenExternal()
             || shown.isTraced()
+            || (event instanceof JournalEvent.PeerChanged && press.isInside())
             || !(event instanceof JournalEvent.FrameEvent
                 || event instanceof JournalEvent.GossipEvent
                 || event instanceof JournalEvent.DiscoveryEvent);

@@ -14,22 +14,18 @@ import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.CartContent;
 import hearsay.ui.graph.style.Styles;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
-/// The full or small card of a cart: a header, the items, and what the rule decides by. In place of
-/// the latter, a crashed node shows a restart button.
+/// The full or small card of a cart: a header, the items, and what the rule decides by.
 final class CartFace implements CardFace {
-  private static final Texts TEXTS = Texts.of(CartFace.class);
   private static final Texts CART = Texts.of(CartFace.class, "cart");
 
   /// Only carts load this style sheet, so that it costs the counter's cards nothing.
@@ -48,12 +44,8 @@ final class CartFace implements CardFace {
 
   private final Pane pane = Styles.styled(new Pane(), "face", "cart-face");
   private final NameChip name = new NameChip();
-  private final Label state = Styles.styled(new Label(), "node-state");
   private final Label clock = Styles.styled(new Label(), "clock");
-  private final Label recovery = Styles.styled(new Label(), "node-aside");
-  private final Button restart = new Button(TEXTS.get("restart"));
   private final HBox header = Styles.styled(new HBox(), "header");
-  private final HBox down = Styles.styled(new HBox(restart, recovery), "cart-down");
   private final List<ItemTile> tiles;
   private final PortLabel port;
   private final BasisRows basis;
@@ -61,12 +53,7 @@ final class CartFace implements CardFace {
 
   private List<String> details = List.of();
 
-  CartFace(
-      OperationCommands operations,
-      NodeCommands nodes,
-      String node,
-      String title,
-      boolean isOpened) {
+  CartFace(OperationCommands operations, String node, String title, boolean isOpened) {
     tiles =
         Stream.of(Item.values()).map(item -> new ItemTile(operations, node, title, item)).toList();
     port = new PortLabel(node);
@@ -75,29 +62,22 @@ final class CartFace implements CardFace {
     printed.setManaged(false);
     name.setId("name-" + node);
     clock.setId("clock-" + node);
-    recovery.setId("disk-" + node);
-    recovery.setWrapText(true);
-    restart.getStyleClass().setAll("restart");
-    restart.setId("restart-" + node);
-    restart.setOnAction(_ -> nodes.restart(node));
-    Stream.of(name, state, restart).forEach(it -> it.setMinWidth(Region.USE_PREF_SIZE));
+    name.setMinWidth(Region.USE_PREF_SIZE);
     clock.setGraphic(Styles.styled(new Region(), "clock-icon"));
     Tooltips.install(clock, () -> CART.get("clock.tip"));
     Tooltips.install(
         basis, () -> details.isEmpty() ? CART.get("details.none") : String.join("\n", details));
 
-    header.getChildren().addAll(name, state, port, clock, new CardMenuButton(node, title));
+    header.getChildren().addAll(name, port, clock, new CardMenuButton(node, title));
     if (isOpened) {
       MemoryParts.label(header);
     }
-    for (var row : List.of(header, down)) {
-      row.setAlignment(Pos.CENTER_LEFT);
-      row.setManaged(false);
-    }
+    header.setAlignment(Pos.CENTER_LEFT);
+    header.setManaged(false);
     pane.getStylesheets().add(requireNonNull(CartFace.class.getResource(SHEET)).toExternalForm());
     pane.getChildren().add(header);
     pane.getChildren().addAll(tiles);
-    pane.getChildren().addAll(basis, printed, down);
+    pane.getChildren().addAll(basis, printed);
     Visibility.detachWhileHidden(pane.getChildren());
   }
 
@@ -112,22 +92,14 @@ final class CartFace implements CardFace {
     var cart = requireNonNull(content.cart());
     details = content.sentences();
     var hasRoom =
-        metrics.size() == CardSize.FULL
-            && cart.time().isEmpty()
-            && cart.clock().isEmpty()
-            && !model.isDown();
+        metrics.size() == CardSize.FULL && cart.time().isEmpty() && cart.clock().isEmpty();
     name.show(model, metrics, hasRoom ? ROOMY_NAME_CHARACTERS : NAME_CHARACTERS);
     port.show(metrics.size() == CardSize.FULL ? model.port() : 0);
-    state.setText(model.statusText());
     clock.setText(cart.time().isEmpty() ? cart.clock() : cart.time());
     Styles.toggle(clock, "wrong", !cart.clock().isEmpty());
-    recovery.setText(model.recoveryText());
-    Visibility.set(state, model.isDown());
-    Visibility.set(clock, !clock.getText().isEmpty() && !model.isDown());
-    basis.setVisible(!model.isDown() && !content.has(Kind.PRINTED));
+    Visibility.set(clock, !clock.getText().isEmpty());
+    basis.setVisible(!content.has(Kind.PRINTED));
     printed.setVisible(content.has(Kind.PRINTED));
-    down.setVisible(model.isDown());
-    restart.setDisable(model.isReadOnly());
     place(model, cart, metrics);
   }
 
@@ -152,7 +124,6 @@ final class CartFace implements CardFace {
       }
     }
     header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
-    down.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
     var maxNotes = isSmall ? (hasSiblings ? 2 : 1) : CardContent.MAX_NOTES;
     basis.show(content.notes(maxNotes), foot, isSmall ? 0.9 * em : em);
     printed.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
@@ -161,7 +132,7 @@ final class CartFace implements CardFace {
     var top = head.bottom() + gap;
     for (var i = 0; i < tiles.size(); i++) {
       var box = new Box(inner.x() + i * step, top, step - gap, foot.y() - gap - top).snapped();
-      tiles.get(i).show(cart.slots().get(i), box, em, !model.isDown(), model.isReadOnly());
+      tiles.get(i).show(cart.slots().get(i), box, em, model.isReadOnly());
     }
   }
 }

@@ -5,7 +5,6 @@ import hearsay.engine.crdt.Operation;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardTitles;
@@ -24,7 +23,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// A full-size card with name, version, port, value, buttons and entries. In place of the − and +
-/// buttons, a crashed node shows what it will recover, and an external node shows its status.
+/// buttons, an external node shows its status.
 final class FullFace implements CardFace {
   private static final Texts TEXTS = Texts.of(FullFace.class);
   private static final Texts REQUESTS = Texts.of(FullFace.class, "requests");
@@ -44,14 +43,12 @@ final class FullFace implements CardFace {
   private final ValueLabel value;
   private final OperationButton minus;
   private final OperationButton plus;
-  private final Label recovery = Styles.styled(new Label(), "node-aside");
   private final HBox header = Styles.styled(new HBox(), "header");
   private final HBox body = Styles.styled(new HBox(), "body");
 
   private @Nullable Lifecycle arranged;
   private @Nullable MemoryParts memory;
   private final String node;
-  private final Button restart = new Button(TEXTS.get("restart"));
   private final Button read = new Button(REQUESTS.get("read"));
   private final NodeCommands nodes;
 
@@ -68,11 +65,6 @@ final class FullFace implements CardFace {
     name.setId("name-" + node);
     Tooltips.install(version, () -> TEXTS.get("version.tip"));
     state.setMinWidth(Region.USE_PREF_SIZE);
-    recovery.setId("disk-" + node);
-    recovery.setWrapText(true);
-    restart.getStyleClass().setAll("restart");
-    restart.setId("restart-" + node);
-    restart.setOnAction(any -> nodes.restart(node));
     read.getStyleClass().setAll("read");
     read.setId("read-" + node);
     read.setMinWidth(Region.USE_PREF_SIZE);
@@ -84,7 +76,8 @@ final class FullFace implements CardFace {
     value.setMaxWidth(Double.MAX_VALUE);
     value.setAlignment(Pos.CENTER);
     VBox.setVgrow(body, Priority.ALWAYS);
-    box.getChildren().addAll(header, body, foot());
+    box.getChildren().addAll(header, body, Styles.styled(new StackPane(entries), "foot"));
+    HBox.setHgrow(value, Priority.ALWAYS);
   }
 
   private void arrange(Lifecycle lifecycle) {
@@ -93,20 +86,13 @@ final class FullFace implements CardFace {
     }
     arranged = lifecycle;
     memory = null;
-    var isDown = lifecycle == Lifecycle.CRASHED || lifecycle == Lifecycle.FAILED;
-    HBox.setHgrow(value, isDown ? Priority.NEVER : Priority.ALWAYS);
-    value.setMinWidth(isDown || lifecycle == Lifecycle.FOREIGN ? Region.USE_PREF_SIZE : 0);
-    HBox.setHgrow(recovery, Priority.ALWAYS);
+    value.setMinWidth(lifecycle == Lifecycle.FOREIGN ? Region.USE_PREF_SIZE : 0);
     switch (lifecycle) {
       case RUNNING -> {
         header.getChildren().setAll(name, version, port, read, menu);
         body.getChildren().setAll(minus, value, plus);
       }
-      case CRASHED, FAILED -> {
-        header.getChildren().setAll(name, version, state, port, menu);
-        body.getChildren().setAll(value, recovery);
-      }
-      case TRACED -> {
+      case TRACED, CRASHED, FAILED -> {
         header.getChildren().setAll(name, port, menu);
         body.getChildren().setAll(value);
       }
@@ -115,13 +101,6 @@ final class FullFace implements CardFace {
         body.getChildren().setAll(state, value, version);
       }
     }
-  }
-
-  private Node foot() {
-    var foot = Styles.styled(new StackPane(entries, restart), "foot");
-    restart.setVisible(false);
-    Visibility.detachWhileHidden(foot.getChildren());
-    return foot;
   }
 
   @Override
@@ -134,7 +113,7 @@ final class FullFace implements CardFace {
     arrange(model.lifecycle());
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
-    var beside = model.isDown() ? model.statusText() : model.isExternal() ? "" : model.version();
+    var beside = model.isExternal() ? "" : model.version();
     name.show(model, metrics, Math.max(CardTitles.MIN_WIDTH, room - beside.length()));
     state.setText(model.statusText());
     // A long value takes priority, since the dashed border also marks the node as external.
@@ -143,15 +122,12 @@ final class FullFace implements CardFace {
     // Truncate a long version instead of pushing the menu button off the card.
     var isLong = model.version().length() > SHORT_VERSION;
     version.setMinWidth(isLong ? 0 : Region.USE_PREF_SIZE);
-    var hasRoom = metrics.fit() == CardFit.ROOMY && model.title().length() <= "n99".length();
-    Visibility.set(version, !model.isDown() || (!isLong && hasRoom));
     if (metrics.isOpened() && model.lifecycle() == Lifecycle.RUNNING) {
       memory = memory == null ? new MemoryParts(node, header, version, body, value) : memory;
       memory.show(model);
     }
     port.show(model.port());
     value.show(model.value());
-    recovery.setText(model.recoveryText());
     var rowEm =
         switch (metrics.fit()) {
           case ROOMY -> 2.6;
@@ -163,10 +139,7 @@ final class FullFace implements CardFace {
         Math.floor(metrics.width() - metrics.em()),
         Math.rint(rowEm * metrics.em()),
         metrics.em());
-    Visibility.set(entries, !model.isDown() && model.content().state().isPresent());
-    // A node without a state comes from an imported trace and cannot be restarted.
-    restart.setVisible(model.isDown() && model.isStateKnown());
-    restart.setDisable(model.isReadOnly());
+    Visibility.set(entries, model.content().state().isPresent());
     minus.setDisable(model.isReadOnly());
     plus.setDisable(model.isReadOnly());
     read.setDisable(model.isReadOnly());

@@ -55,13 +55,12 @@ final class ItemTile extends Pane {
     setManaged(false);
   }
 
-  void show(CartContent.Slot slot, Box box, double em, boolean isRunning, boolean isReadOnly) {
+  void show(CartContent.Slot slot, Box box, double em, boolean isReadOnly) {
     resizeRelocate(box.x(), box.y(), box.width(), box.height());
     if (remove.isFocused() && !slot.isInCart()) {
       add.requestFocus();
     }
-    add.setVisible(isRunning);
-    remove.setVisible(isRunning && slot.isRemovable());
+    remove.setVisible(slot.isRemovable());
     add.setDisable(isReadOnly);
     remove.setDisable(isReadOnly);
     var look = new Look(slot, box.width(), box.height(), em);

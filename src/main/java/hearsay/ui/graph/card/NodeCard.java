@@ -140,7 +140,7 @@ public final class NodeCard extends Region {
         || metrics == null
         || metrics.size() != size.size()
         || metrics.isOpened() != size.isOpened()
-        || (shown != null && shown.isEmptied() != next.isEmptied())) {
+        || (shown != null && shown.isDown() != next.isDown())) {
       current = faceOf(size, next);
       replaceFace(current, size);
     }
@@ -202,20 +202,20 @@ public final class NodeCard extends Region {
   private CardFace faceOf(CardMetrics size, CardModel model) {
     if (name.equals(CollapsedNodes.NAME)) {
       return new CollapsedFace();
-    } else if (model.isEmptied()) {
-      return new EmptiedFace(nodes, name, model.title());
+    } else if (model.isDown() && size.size() != CardSize.DOT) {
+      return new EmptiedFace(nodes, name, model.title(), size);
     }
     var title = model.title();
     var isCart = model.content().cart() != null;
     return switch (size.size()) {
       case FULL ->
           isCart
-              ? new CartFace(operations, nodes, name, title, size.isOpened())
+              ? new CartFace(operations, name, title, size.isOpened())
               : new FullFace(operations, nodes, name, title);
       case SMALL ->
           isCart
-              ? new CartFace(operations, nodes, name, title, size.isOpened())
-              : new SmallFace(operations, nodes, name, title);
+              ? new CartFace(operations, name, title, size.isOpened())
+              : new SmallFace(operations, name, title);
       case DOT -> new DiscFace(name, open);
     };
   }
@@ -330,7 +330,7 @@ public final class NodeCard extends Region {
   }
 
   private Node focusTarget() {
-    return Stream.of(".plus", ".disc", ".restart", ".small-restart")
+    return Stream.of(".plus", ".disc", ".restart")
         .flatMap(kind -> lookupAll(kind).stream())
         .filter(control -> control.isVisible() && control.getParent().isVisible())
         .filter(control -> !control.isDisabled())
@@ -346,7 +346,7 @@ public final class NodeCard extends Region {
     var em = metrics.em();
     var below = buffer == null ? 0 : Math.rint(metrics.bufferHeight());
     var bottom = wholeHeight();
-    var height = shown.isEmptied() ? getHeight() : bottom - metrics.openedHeight() - below;
+    var height = shown.isDown() ? getHeight() : bottom - metrics.openedHeight() - below;
     face.node().resizeRelocate(0, 0, getWidth(), height);
     badge.center(getWidth(), 0, 0.72);
     line.center(getWidth(), bottom, metrics.isOpened() ? 0 : 0.2);

@@ -3,18 +3,15 @@ package hearsay.ui.graph.card;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
-import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.style.Styles;
-import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -22,7 +19,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// A compact card with name, version, value, buttons and entries. − and + flank the value as on a
-/// [FullFace], because cards can shrink between two clicks. A crashed node shows a restart button.
+/// [FullFace], because cards can shrink between two clicks.
 final class SmallFace implements CardFace {
   private static final Texts TEXTS = Texts.of(SmallFace.class);
 
@@ -34,14 +31,12 @@ final class SmallFace implements CardFace {
 
   private final Label version = Styles.styled(new Label(), "version");
   private final NameChip name = new NameChip();
-  private final Region down = Styles.styled(new Region(), "down-sign");
-  private final Button restart = new Button("", down);
   private final StateRow entries;
   private final ValueLabel value;
   private final OperationButton plus;
   private final OperationButton minus;
 
-  SmallFace(OperationCommands operations, NodeCommands nodes, String node, String title) {
+  SmallFace(OperationCommands operations, String node, String title) {
     name.setMinWidth(Region.USE_PREF_SIZE);
     entries = new StateRow(node);
     value = new ValueLabel(node);
@@ -52,15 +47,9 @@ final class SmallFace implements CardFace {
     value.setAlignment(Pos.CENTER);
     HBox.setHgrow(value, Priority.ALWAYS);
     box.setAlignment(Pos.CENTER);
-    restart.getStyleClass().setAll("small-restart");
-    restart.setId("restart-" + node);
-    restart.setOnAction(any -> nodes.restart(node));
-    LocalizedBindings.bind(
-        restart.accessibleTextProperty(), () -> TEXTS.get("menu.restart", title));
-    Tooltips.install(restart, () -> TEXTS.get("menu.restart", title));
     var header =
         Styles.styled(
-            new HBox(name, minus, value, plus, restart, new CardMenuButton(node, title)), "header");
+            new HBox(name, minus, value, plus, new CardMenuButton(node, title)), "header");
     header.setAlignment(Pos.CENTER);
     var foot = new HBox(version, entries);
     foot.setAlignment(Pos.CENTER_LEFT);
@@ -92,7 +81,5 @@ final class SmallFace implements CardFace {
       Visibility.set(button, model.lifecycle() == Lifecycle.RUNNING);
       button.setDisable(model.isReadOnly());
     }
-    Visibility.set(restart, model.isDown());
-    restart.setDisable(model.isReadOnly() || !model.isStateKnown());
   }
 }

@@ -115,7 +115,7 @@ public final class NodePainter {
         break;
       }
       var chip = new Box(x + GAP, y - ROW_HEIGHT / 2, width, ROW_HEIGHT);
-      boolean isLit = peer.isReachable();
+      boolean isLit = !peer.isSuspected();
       canvas.fill(chip, 0.3, isLit ? palette.node(peer.colour()) : palette.line());
       int colour = isLit ? palette.onNode() : palette.muted();
       canvas.centred(peer.name(), chip, y, FONT, isLit, colour);

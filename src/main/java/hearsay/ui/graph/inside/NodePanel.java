@@ -29,8 +29,9 @@ public record NodePanel(
   /// An entry of the peer list.
   ///
   /// @param colour the index of the peer's colour
-  /// @param isReachable false if the peer is suspected, down or cut off
-  public record Peer(String name, int colour, boolean isReachable) {}
+  /// @param isSuspected whether the node's own failure detector suspects the peer or has given it
+  ///   up
+  public record Peer(String name, int colour, boolean isSuspected) {}
 
   @Override
   public void paint(Surface surface, Box box, Palette palette, double smallest) {
@@ -42,7 +43,7 @@ public record NodePanel(
     var names =
         Stream.concat(
                 peers.stream()
-                    .map(it -> it.isReachable ? it.name : NODE.get("peer.unreachable", it.name)),
+                    .map(it -> it.isSuspected ? NODE.get("peer.suspected", it.name) : it.name),
                 morePeers == 0 ? Stream.empty() : Stream.of("+" + morePeers))
             .collect(joining(", "));
     return Stream.of(

@@ -2,15 +2,14 @@ package hearsay.ui.graph.inside;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.Journal;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.inside.NodeDisk.Tone;
 import hearsay.ui.graph.model.CardMarks;
@@ -62,10 +61,13 @@ public final class NodePanels {
         now.environment().isLogged()
             ? log(history(journal), now, node, time, concealed)
             : withoutLog(now, node, concealed);
-    var peers = node.isRunning() ? peers(now, name) : List.<String>of();
+    var peers = now.peersOf(node);
     var none = now.awaitsPeers(name) ? NODE.get("peers.awaited") : NODE.get("peers.none");
     return new NodePanel(
-        peers.stream().limit(MAX_PEERS).map(peer -> peer(now, node, peer)).toList(),
+        NodeNames.sorted(peers.keySet()).stream()
+            .limit(MAX_PEERS)
+            .map(peer -> peer(now, peer, peers.get(peer) != PeerState.ACTIVE))
+            .toList(),
         Math.max(0, peers.size() - MAX_PEERS),
         peers.isEmpty() && node.isRunning() ? none : "",
         NodeTimer.of(now, node, !peers.isEmpty(), time.clusterNanos()),
@@ -116,24 +118,10 @@ public final class NodePanels {
     return replay.stepAt(time.replayNanos());
   }
 
-  private static List<String> peers(ClusterSnapshot now, String node) {
-    return now.awaitsPeers(node)
-        ? List.of()
-        : NodeNames.sorted(
-            now.nodes().keySet().stream()
-                .filter(peer -> !peer.equals(node) && now.link(new Link(node, peer)).isPresent())
-                .filter(peer -> !now.awaitsPeers(peer))
-                .toList());
-  }
-
-  private static NodePanel.Peer peer(ClusterSnapshot now, NodeSnapshot node, String peer) {
-    boolean isReachable =
-        node.peers().getOrDefault(peer, PeerState.ACTIVE) == PeerState.ACTIVE
-            && now.link(new Link(node.name(), peer)).filter(LinkSnapshot::isPassable).isPresent()
-            && now.node(peer).filter(it -> !it.isDown() && !now.isGone(it)).isPresent();
+  private static NodePanel.Peer peer(ClusterSnapshot now, String peer, boolean isSuspected) {
     var name = now.displayName(peer);
     return new NodePanel.Peer(
-        NodeNames.printable(now.names().name(name)), Replicas.colour(name), isReachable);
+        NodeNames.printable(now.names().name(name)), Replicas.colour(name), isSuspected);
   }
 
   private static NodeDisk replaying(
@@ -211,10 +199,14 @@ public final class NodePanels {
     var alone = now.heldOnlyBy(Set.of(node.name()));
     long count = alone.increments() + alone.decrements();
     var name = now.names().name(node.name());
-    return count == 0
+    if (count > 0) {
+      return NodeDisk.withoutCells(
+          status, Tone.WARNING, NODE.get("cost", count), NODE.get("cost.why", name));
+    }
+    // Beside the badge that counts a node's lost updates, the note would read as a denial.
+    return node.lost().equals(Tally.ZERO)
         ? NodeDisk.withoutCells(
-            status, Tone.PLAIN, NODE.get("cost.none"), NODE.get("cost.none.why"))
-        : NodeDisk.withoutCells(
-            status, Tone.WARNING, NODE.get("cost", count), NODE.get("cost.why", name));
+            status, Tone.PLAIN, NODE.get("cost.none"), NODE.get("cost.none.why", name))
+        : NodeDisk.withoutCells(status, Tone.PLAIN);
   }
 }

@@ -28,6 +28,9 @@ public record CardContent(
   private static final Texts CART = Texts.of(CardContent.class, "cart");
   private static final Texts STATE = Texts.of(CardContent.class, "state");
 
+  /// The marks that do not depend on other nodes.
+  private static final Set<Mark> OWN_MARKS = Set.of(Mark.CHANGED, Mark.POINTED_AT);
+
   /// The number of notes for which a full card has room.
   public static final int MAX_NOTES = 3;
 
@@ -119,9 +122,25 @@ public record CardContent(
         .collect(Collectors.joining(", "));
   }
 
-  /// Returns a copy without rows. The cart stays, because it tells the type of the card.
-  CardContent emptied() {
-    return new CardContent(List.of(), cart, correction, 0, 0);
+  /// Returns a copy without what only an observer knows: how the state compares with those of other
+  /// nodes, and the replicas that the node has not heard of.
+  CardContent inMemory() {
+    var own = rows.stream().filter(row -> row.kind() != Kind.PROGRESS).map(CardContent::inMemory);
+    var items = cart == null ? null : cart.withoutAnomalies();
+    return new CardContent(own.toList(), items, correction, differsAt, buffered);
+  }
+
+  private static Row inMemory(Row row) {
+    var cells =
+        row.cells().stream()
+            .filter(cell -> !cell.is(Mark.UNKNOWN))
+            .map(
+                it ->
+                    it.with(
+                        it.marks().stream()
+                            .filter(OWN_MARKS::contains)
+                            .collect(Collectors.toSet())));
+    return row.with(cells.toList());
   }
 
   /// Returns a copy without progress, marked items, correction, and what the buffer needs.

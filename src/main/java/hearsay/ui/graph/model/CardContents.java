@@ -3,6 +3,7 @@ package hearsay.ui.graph.model;
 import static java.util.Objects.requireNonNull;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
@@ -58,6 +59,10 @@ public final class CardContents {
   }
 
   public CardContent of(NodeSnapshot node, List<Slice> slices) {
+    if (node.isDown()) {
+      var cart = snapshot.rule().type().isCounter() ? null : new CartContent(List.of(), "", "");
+      return new CardContent(List.of(), cart, "", 0, 0);
+    }
     // An external node may report a value without sending the entries that add up to it.
     if (marks.isStateHidden()
         || !node.hasKnownValue()
@@ -119,8 +124,7 @@ public final class CardContents {
       case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
       case PRINTED ->
           node.isRunning() ? List.of(printed.row(row, node.state(), earlier(node))) : List.of();
-      case DELIVERED -> node.isRunning() ? List.of(row) : List.of();
-      case PROGRESS, VERSION, TEXT, WARNING, DOTS, BUFFERED, OPERATION -> List.of(row);
+      case PROGRESS, VERSION, TEXT, WARNING, DOTS, DELIVERED, BUFFERED, OPERATION -> List.of(row);
     };
   }
 
@@ -146,9 +150,18 @@ public final class CardContents {
       if (its.isEmpty() && cell.isEmpty() && replicas.isUnused(replica)) {
         its.add(Mark.UNUSED);
       }
+      if (cell.isEmpty() && marks.isOpened(node.name()) && !knows(node, replica)) {
+        its.add(Mark.UNKNOWN);
+      }
       cells.add(its.isEmpty() ? cell : cell.with(its));
     }
     return row.with(cells);
+  }
+
+  /// A table of peers has their names, but not the replica IDs that they take when they restart.
+  private boolean knows(NodeSnapshot node, ActorId replica) {
+    return replica.equals(node.actor())
+        || (node.peers().containsKey(replica.name()) && !replicas.isLaterIncarnation(replica));
   }
 
   private String correction(NodeSnapshot node) {
@@ -184,7 +197,7 @@ public final class CardContents {
       var isInCart = cart.items().contains(item);
       var dots = dots(rows, item);
       var isChanged = isInCart != earlierItems.contains(item) || !dots.equals(dots(before, item));
-      var anomaly = marks.isStateHidden() || node.isDown() ? Anomaly.NONE : anomaly(expected, item);
+      var anomaly = marks.isStateHidden() ? Anomaly.NONE : anomaly(expected, item);
       var isRemovable = isInCart && cart.rule().hasRemove();
       slots.add(new Slot(item, isInCart, isRemovable, dots, isChanged, anomaly, missing.get(item)));
     }

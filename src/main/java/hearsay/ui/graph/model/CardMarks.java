@@ -74,7 +74,7 @@ public record CardMarks(
 
   /// Returns marks with which a node that is replaying its log shows the state reached so far.
   ///
-  /// @param replayed the states that each replay has passed; empty for a node without one
+  /// @param replayed for each opened node, the states that its replay has passed, if it has one
   public CardMarks withReplays(Map<String, List<ReplicaState>> replayed) {
     var earlier = new HashMap<>(earlierStates);
     replayed.forEach(
@@ -84,6 +84,10 @@ public record CardMarks(
           }
         });
     return new CardMarks(earlier, pointedAt, isStateHidden, clockMillis, lag, shades, replayed);
+  }
+
+  public boolean isOpened(String node) {
+    return replays.containsKey(node);
   }
 
   boolean isReplaying(String node) {

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param title the display name
 /// @param titles the titles of all cards, used to abbreviate this one unambiguously
-/// @param value the number, or the items of a cart; empty if the card [#isEmptied]
-/// @param version for example "v5"; empty if it plays no part, or if the state is unknown
+/// @param value the number, or the items of a cart; empty if the node is down
+/// @param version for example "v5"; empty if it plays no part, or if the state is unknown or lost
 /// @param isStateKnown false for a node of a trace, and for an external one that has sent no state
 /// @param port the TCP port on which the node listens; 0 if it is down or external
 /// @param slices the updates that this node has and another running node lacks
@@ -99,7 +99,8 @@ public record CardModel(
   /// Returns the upper part of an opened card, which shows the node's memory. The lower part tells
   /// of rounds, and of what a restart will recover.
   public CardModel opened() {
-    return isDown() && isStateKnown ? copy(CardLine.NONE, Set.of(), true) : withoutRounds();
+    boolean hasLine = !isDown() && lineKind != LineKind.ROUND;
+    return copy(hasLine ? new CardLine(line, lineKind) : CardLine.NONE, Set.of(), true);
   }
 
   /// Returns this card without what is concealed. During a question, it still shows that its node
@@ -108,7 +109,7 @@ public record CardModel(
     return concealed.isEmpty() ? this : copy(new CardLine(line, lineKind), concealed, false);
   }
 
-  private CardModel copy(CardLine newLine, Set<Concealed> concealed, boolean empties) {
+  private CardModel copy(CardLine newLine, Set<Concealed> concealed, boolean isOpened) {
     boolean hasConclusions = !concealed.contains(Concealed.CONCLUSIONS);
     boolean showsTie = hasConclusions && !concealed.contains(Concealed.STATUS);
     boolean hidesLine = !showsTie && !line.isEmpty() && line.equals(tie.correction());
@@ -121,11 +122,11 @@ public record CardModel(
         name,
         title,
         titles,
-        empties ? "" : value,
-        empties ? "" : version,
+        value,
+        version,
         isStateKnown,
         port,
-        empties ? shownContent.emptied() : shownContent,
+        isOpened ? shownContent.inMemory() : shownContent,
         hasConclusions || !concealed.contains(Concealed.PROGRESS) ? slices : List.of(),
         hasConclusions || !isBehind() ? behindText : STATE.get("behind"),
         role,
@@ -134,7 +135,7 @@ public record CardModel(
         hidesLine ? "" : newLine.text(),
         hidesLine ? LineKind.EVENT : newLine.kind(),
         timeLeft,
-        hidesRecovery || empties ? "" : recoveryText,
+        hidesRecovery || (isOpened && isDown()) ? "" : recoveryText,
         group,
         spokenSide,
         lifecycle,
@@ -158,14 +159,9 @@ public record CardModel(
         || lifecycle == NodeSnapshot.Lifecycle.FAILED;
   }
 
-  /// Whether this is the opened card of a node that is down, which shows no state.
-  public boolean isEmptied() {
-    return isDown() && isStateKnown && value.isEmpty();
-  }
-
-  /// The text in place of the state on a card that [#isEmptied]; else empty.
+  /// The text in place of the state of a node that is down; else empty.
   public String emptiedText() {
-    return isEmptied() ? STATE.get("emptied") : "";
+    return isDown() ? STATE.get("emptied") : "";
   }
 
   boolean isCollapsed() {
@@ -267,12 +263,16 @@ public record CardModel(
   /// The value as a disc shows it.
   public String shortValue() {
     var cart = content.cart();
-    return cart == null ? value : cart.initials();
+    return cart == null || isDown() ? value : cart.initials();
   }
 
   private String spokenValue() {
-    if (isStateKnown && content.cart() == null) {
-      return TEXTS.get("spoken.value", value);
+    if (isDown()) {
+      return "";
+    } else if (!version.isEmpty()) {
+      return TEXTS.get("spoken", value, version.substring(1));
+    } else if (isStateKnown) {
+      return content.cart() == null ? TEXTS.get("spoken.value", value) : CART.get("spoken", value);
     }
     return lifecycle == NodeSnapshot.Lifecycle.TRACED ? value : "";
   }
@@ -281,30 +281,21 @@ public record CardModel(
     if (isCollapsed()) {
       return TEXTS.get("spoken.crowd", value, line);
     }
-    if (isEmptied()) {
-      return NodeNames.printable(title)
-          + ": "
-          + Stream.of(statusText(), emptiedText(), harmText(), highlight.text())
-              .filter(part -> !part.isEmpty())
-              .collect(Collectors.joining(", "));
-    }
     var text =
         Stream.of(
-                version.isEmpty()
-                    ? spokenValue()
-                    : TEXTS.get("spoken", value, version.substring(1)),
-                content.cart() == null ? "" : CART.get("spoken", value),
+                spokenValue(),
                 behindText,
                 role.text(),
                 shade == null ? "" : shade.text(),
                 content.spoken(),
                 accessibleState(),
+                emptiedText(),
                 spokenSide.isEmpty() ? "" : TEXTS.get("spoken.side", spokenSide),
                 armedText(),
                 tie.badge().isEmpty() ? lostText() : tie.badge(),
                 unconfirmedText(),
                 highlight.text(),
-                line)
+                line.equals(statusText()) ? "" : line)
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining(", "));
     return NodeNames.printable(title) + ": " + text;
@@ -316,7 +307,8 @@ public record CardModel(
       case RUNNING -> isPaused ? TEXTS.get("spoken.paused") : "";
       case CRASHED ->
           recoveryText.isEmpty() ? statusText() : TEXTS.get("spoken.crashed", recoveryText);
-      case FAILED -> TEXTS.get("spoken.failed", recoveryText);
+      case FAILED ->
+          recoveryText.isEmpty() ? statusText() : TEXTS.get("spoken.failed", recoveryText);
       case FOREIGN -> isGone() ? TEXTS.get("spoken.gone") : TEXTS.get("spoken.foreign");
     };
   }

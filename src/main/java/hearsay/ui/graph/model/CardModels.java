@@ -123,7 +123,9 @@ public final class CardModels {
               title(snapshot, node.name()),
               titles,
               Description.value(node, format),
-              isStateKnown && hasVersions ? "v" + format.apply(node.shownVersion()) : "",
+              isStateKnown && hasVersions && !node.isDown()
+                  ? "v" + format.apply(node.shownVersion())
+                  : "",
               isStateKnown,
               port(node),
               contents.of(node, slices),

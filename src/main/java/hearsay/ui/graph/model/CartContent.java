@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The items and the clock on the card of a cart.
 ///
-/// @param slots one for every [Item], so that each item keeps its place on all cards
+/// @param slots one for every [Item], so that each item keeps its place on all cards; none if the
+///   node is down
 /// @param time the running clock and its error; empty unless timestamps decide
 /// @param clock how wrong the node's clock is; empty if it is correct
 public record CartContent(List<Slot> slots, String time, String clock) {

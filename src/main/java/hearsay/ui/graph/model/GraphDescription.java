@@ -38,16 +38,18 @@ public final class GraphDescription {
             .sorted((one, other) -> NodeNames.ORDER.compare(one.name(), other.name()))
             .map(
                 node ->
-                    Stream.of(
-                            (now.rule().type().isCounter() ? TEXTS : CART)
-                                .get(
-                                    "heard.says",
-                                    now.names().name(now.displayName(node.name())),
-                                    Description.value(node, Object::toString)),
-                            links(now, node.name()))
+                    Stream.of(value(now, node), links(now, node.name()))
                         .filter(part -> !part.isEmpty())
                         .collect(Collectors.joining(", ", "", ".")))
             .collect(Collectors.joining(" ", crashes(now), calls(now)));
+  }
+
+  /// A node that is down has only its name.
+  private static String value(ClusterSnapshot now, NodeSnapshot node) {
+    var name = now.names().name(now.displayName(node.name()));
+    var texts = now.rule().type().isCounter() ? TEXTS : CART;
+    var value = Description.value(node, Object::toString);
+    return value.isEmpty() ? name : texts.get("heard.says", name, value);
   }
 
   /// Names the nodes that are down, as a sentence and a space; empty if there are none.

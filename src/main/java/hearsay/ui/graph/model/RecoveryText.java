@@ -50,7 +50,11 @@ final class RecoveryText {
                 ? TEXTS.get("disk.late")
                 : TEXTS.get("disk.own", NodeNames.signed(own));
       }
-      case VersionedCounter counter -> TEXTS.get("disk.version", counter.version().toString());
+      // The memory may have had a later version, which the node had heard but not yet logged.
+      case VersionedCounter _ ->
+          node.logTail().isEmpty()
+              ? TEXTS.get("disk.heard")
+              : TEXTS.get("disk.version", node.logTail().getLast().changed().version().toString());
       case CartState _, CustomCounterState _ -> CART.get("disk.none");
     };
   }

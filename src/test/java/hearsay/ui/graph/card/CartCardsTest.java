@@ -146,11 +146,11 @@ class CartCardsTest {
   void crashedNodeOffersOnlyARestart() {
     press("add-milk-n1");
     onFx(() -> run(() -> model.nodes().crash("n2")));
-    until(model, () -> !button("add-milk-n2").isVisible());
+    until(model, () -> button("add-milk-n2") == null);
 
     press("restart-n2");
 
-    until(model, () -> button("remove-milk-n2").isVisible());
+    until(model, () -> button("remove-milk-n2") != null && button("remove-milk-n2").isVisible());
   }
 
   @Test

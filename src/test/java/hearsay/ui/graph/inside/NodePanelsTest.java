@@ -11,12 +11,15 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
+import hearsay.journal.description.Description;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.verdict.Lag;
 import hearsay.story.Stories;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.NodePanels.Time;
+import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardModels;
@@ -30,6 +33,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class NodePanelsTest {
@@ -39,6 +44,14 @@ class NodePanelsTest {
 
   private static Journal record(String story) throws Exception {
     return Stories.record(Rule.PN, story).journal();
+  }
+
+  private static Story withPeersOfN1(String... names) {
+    var story = Story.of(Rule.PN, names);
+    for (var peer : List.of(names).subList(1, names.length)) {
+      story.happens(new JournalEvent.PeerChanged("n1", peer, PeerState.ACTIVE, Detail.NONE));
+    }
+    return story;
   }
 
   private static Time replayAt(long nanos) {
@@ -104,8 +117,6 @@ class NodePanelsTest {
     assertThat(panel.peers()).isEmpty();
     assertThat(panel.timer()).isEqualTo(NodeTimer.NONE);
     assertThat(disk(journal, Time.AT_REST).cells()).hasSize(2);
-    assertThat(card.value()).isEqualTo("1");
-    assertThat(List.of(card.opened().value(), card.opened().version())).containsOnly("");
     assertThat(card.opened().accessibleText()).endsWith(CARD_STATE.text("emptied"));
   }
 
@@ -170,7 +181,7 @@ class NodePanelsTest {
     assertThat(disk(story.spread(1), Time.AT_REST).note()).contains(OPENED_CARD.text("cost", 2));
     assertThat(disk(story.spread(1), Time.AT_REST, Concealed.CONCLUSIONS).note()).isEmpty();
     assertThat(disk(story.tell("n1", "n2").spread(1), Time.AT_REST).note())
-        .contains(OPENED_CARD.text("cost.none"));
+        .contains(OPENED_CARD.text("cost.none.why", "n1"));
   }
 
   @Test
@@ -181,17 +192,80 @@ class NodePanelsTest {
   }
 
   @Test
-  void suspectedCrashedAndCutOffPeersAreGrey() {
+  void aPeerIsGreyOnlyIfTheNodeItselfSuspectsIt() {
     var journal =
-        Story.of(Rule.PN, "n1", "n2", "n3", "n4", "n5")
+        withPeersOfN1("n1", "n2", "n3", "n4", "n5")
             .happens(new JournalEvent.PeerChanged("n1", "n2", PeerState.SUSPECT, Detail.NONE))
+            .happens(new JournalEvent.PeerChanged("n1", "n5", PeerState.GONE, Detail.NONE))
             .crash("n3")
             .cut("n1", "n4")
             .spread(1);
 
     assertThat(panel(journal, "n1", Time.AT_REST).peers())
-        .extracting(NodePanel.Peer::isReachable)
-        .containsExactly(false, false, false, true);
+        .extracting(NodePanel.Peer::isSuspected)
+        .containsExactly(true, false, false, true);
+  }
+
+  @Test
+  void aLinkedNodeIsNoPeerUntilTheNodeHasLearnedOfIt() {
+    var journal =
+        Story.of(Rule.PN, "n1", "n2", "n3")
+            .happens(new JournalEvent.PeerChanged("n1", "n3", PeerState.ACTIVE, Detail.NONE))
+            .spread(1);
+
+    assertThat(panel(journal, "n1", Time.AT_REST).peers())
+        .extracting(NodePanel.Peer::name)
+        .containsExactly("n3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "crash n2, n2 n3",
+    "crash n2; restart n2, n2 n3",
+    "crash n1; restart n1, n2 n3",
+    "leave n3, n2",
+    "join, n2 n3 n4"
+  })
+  void theTableFollowsTheNodesMembership(String steps, String peers) throws Exception {
+    assertThat(panel(record("nodes 3; " + steps), "n1", Time.AT_REST).peers())
+        .extracting(NodePanel.Peer::name)
+        .containsExactly(peers.split(" "));
+  }
+
+  @Test
+  void theMemoryDoesNotTellWhatOtherNodesHaveDone() throws Exception {
+    var before = memoryOfN1(record("nodes 3; n1+1"));
+
+    assertThat(before.state().orElseThrow().cells()).hasSize(3);
+    assertThat(memoryOfN1(record("nodes 3; n1+1; n2+1")).rows().getFirst().cells())
+        .allMatch(cell -> cell.marks().isEmpty());
+    assertThat(memoryOfN1(record("nodes 3; n1+1; n2+1>m1; m1>n1; crash n2; restart n2")).rows())
+        .flatExtracting(Description.Row::cells)
+        .extracting(Description.Cell::label)
+        .containsExactly("n1", "n2", "n3");
+  }
+
+  private static CardContent memoryOfN1(Journal journal) {
+    var now = journal.latest();
+    var marks = CardMarks.NONE.withLag(Lag.of(now)).withReplays(Map.of("n1", List.of()));
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, marks, Map.of());
+    var cards =
+        CardModels.of(now, now.groups(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, 0);
+    return requireNonNull(cards.get("n1")).opened().content();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PN", "VERSIONED", "OPERATIONS_CAUSAL"})
+  void aNodeThatHasLostUpdatesIsNotCalledSafe(Rule rule) throws Exception {
+    var crash = "nodes 2; n1+2; crash n1";
+
+    assertThat(note(rule, crash)).containsExactly(OPENED_CARD.text("cost.paid"));
+    assertThat(note(rule, crash + "; restart n1")).isEmpty();
+    assertThat(note(rule, crash + "; restart n1; n1+1")).contains(OPENED_CARD.text("cost", 1));
+  }
+
+  private List<String> note(Rule rule, String story) throws Exception {
+    return disk(Stories.record(rule, story).journal(), Time.AT_REST).note();
   }
 
   @Test
@@ -199,7 +273,7 @@ class NodePanelsTest {
     var names = IntStream.rangeClosed(1, 21).mapToObj(i -> "n" + i).toArray(String[]::new);
     var svg = new SvgSurface(120, 70, "");
 
-    panel(Story.of(Rule.PN, names).spread(1), "n1", Time.AT_REST)
+    panel(withPeersOfN1(names).spread(1), "n1", Time.AT_REST)
         .paint(svg, new Box(0, 0, 120, 70), Palette.of(false));
 
     assertThat(svg.document()).contains(">n4<", ">+17<").doesNotContain(">n5<");
@@ -221,7 +295,7 @@ class NodePanelsTest {
   @Test
   void theTimerCountsTheSecondsThatTheViewerWaits() {
     var story =
-        Story.of(Rule.PN, "n1", "n2")
+        withPeersOfN1("n1", "n2")
             .happens(new JournalEvent.PaceChanged(SECOND, 0.1))
             .happens(new JournalEvent.RoundStarted("n1", List.of("n2"), SECOND));
     var journal = story.spread(1);

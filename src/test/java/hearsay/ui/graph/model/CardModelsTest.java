@@ -94,9 +94,7 @@ class CardModelsTest {
     var card = shown(GraphWorld.mesh(2).crash("n1"), NONE).get("n1");
 
     assertThat(card.isDown()).isTrue();
-    assertThat(card.accessibleText())
-        .matches("n1: " + GRAPH.pattern("spoken", 0, 0) + ".*")
-        .contains(", " + GRAPH.text("crashed"));
+    assertThat(card.accessibleText()).startsWith("n1: " + GRAPH.text("crashed"));
   }
 
   @Test
