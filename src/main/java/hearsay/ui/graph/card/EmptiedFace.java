@@ -42,7 +42,9 @@ final class EmptiedFace implements CardFace {
     restart.setId("restart-" + node);
     restart.setOnAction(_ -> nodes.restart(node));
     restart.setAccessibleText(TEXTS.get("menu.restart", title));
-    var header = new HBox(name, state, new PortLabel(node), new CardMenuButton(node, title));
+    var gap = new Region();
+    HBox.setHgrow(gap, Priority.ALWAYS);
+    var header = new HBox(name, state, gap, new CardMenuButton(node, title));
     header.setAlignment(Pos.CENTER_LEFT);
     var body = Styles.styled(new VBox(restart), "emptied-body");
     if (metrics.size() == CardSize.SMALL) {

@@ -90,10 +90,13 @@ public final class CardContents {
         buffered.map(all -> all.buffer(node).buffered().size()).orElse(0));
   }
 
-  /// Whether the cards show a version. Operations have none, unless a lesson hides the rule. Gossip
+  /// Whether a card shows a version. Operations have none, unless a lesson hides the rule. Gossip
   /// in rounds shows it only if it decides a merge, because a rumour is either known or not.
-  boolean hasVersions() {
+  boolean hasVersion(NodeSnapshot node) {
     var rule = snapshot.rule();
+    if (!rule.type().isCounter() || node.isDown() || node.isTraced() || !node.hasKnownValue()) {
+      return false;
+    }
     var isIdle = snapshot.rounds().isOn() && rule.type().hasHistory();
     return marks.isStateHidden() || (rule.sendsStates() && !isIdle);
   }

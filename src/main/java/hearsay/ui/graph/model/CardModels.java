@@ -106,7 +106,6 @@ public final class CardModels {
     var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
     var tie = VersionTie.of(snapshot);
-    var hasVersions = contents.hasVersions() && snapshot.rule().type().isCounter();
     for (var actual : apart) {
       var node = marks.shown(actual);
       var isReplaying = marks.isReplaying(node.name());
@@ -115,7 +114,6 @@ public final class CardModels {
       line = withCorrection(isReplaying ? line : withStateNote(line, node, replicas, marks), mark);
       var slices =
           node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
-      var isStateKnown = node.hasKnownValue() && !node.isTraced();
       models.put(
           node.name(),
           new CardModel(
@@ -123,10 +121,8 @@ public final class CardModels {
               title(snapshot, node.name()),
               titles,
               Description.value(node, format),
-              isStateKnown && hasVersions && !node.isDown()
-                  ? "v" + format.apply(node.shownVersion())
-                  : "",
-              isStateKnown,
+              contents.hasVersion(node) ? "v" + format.apply(node.shownVersion()) : "",
+              node.hasKnownValue() && !node.isTraced(),
               port(node),
               contents.of(node, slices),
               slices,

@@ -168,7 +168,6 @@ class LecturePageTest {
     var words = model.presentation().get().words().map(Presentation.Words::text).orElse("");
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
-    boolean isInside = model.appearance().stageProperty().get() == StageView.INSIDE;
     var lag = Lag.of(now).withSides();
     // The discs of a large cluster name the round in which they heard.
     var shades =
@@ -183,7 +182,7 @@ class LecturePageTest {
                 it ->
                     shades.containsKey(it)
                         ? "r" + shades.get(it).round()
-                        : isInside && now.node(it).orElseThrow().isDown()
+                        : now.node(it).orElseThrow().isDown()
                             ? ""
                             : value(now.node(it).orElseThrow()))
             .toList(),

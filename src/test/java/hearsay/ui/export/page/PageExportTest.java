@@ -90,10 +90,14 @@ class PageExportTest {
             .isEqualTo("" + (sides.size() > 1 ? sides.size() : 0));
         for (var node : then.nodes().values()) {
           var value =
-              "nodes.find(node => node.name === '%s').card.querySelector('.value').textContent";
+              "nodes.find(node => node.name === '%s').card.querySelector('.value')?.textContent"
+                  + " ?? ''";
           assertThat(reader.says(value.formatted(node.name())))
               .as("%s at bookmark %d", node.name(), i)
-              .isEqualTo(node.hasKnownValue() ? NodeNames.number(node.shownValue()) : "?");
+              .isEqualTo(
+                  node.isDown()
+                      ? ""
+                      : node.hasKnownValue() ? NodeNames.number(node.shownValue()) : "?");
         }
       }
     }
