@@ -16,11 +16,9 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
   private static final Texts TEXTS = Texts.of(LabelText.class);
   private static final String UNKNOWN = "?";
 
-  /// Returns the lines of an event's label; none if it has no label. A crash leaves no state to
-  /// label.
+  /// Returns the lines of an event's label; none if it has no label.
   public List<String> of(DiagramEvent event) {
-    var mark = event.mark();
-    if (!event.hasLabel(kind) || (!kind.isClock() && mark != null && mark.isDown())) {
+    if (!event.hasLabel(kind)) {
       return List.of();
     }
     return switch (kind) {

@@ -10,13 +10,10 @@ import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.spacetime.EventLabels;
-import hearsay.journal.spacetime.Labels;
 import hearsay.story.Stories;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CrashedNodeTest {
@@ -48,14 +45,6 @@ class CrashedNodeTest {
     var journal = Stories.record(Rule.OPERATIONS_CAUSAL, "nodes 1; crash n1").journal();
 
     assertThat(CardForm.of(journal.latest())).isEqualTo(CardForm.BUFFER);
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"STATE", "VERSION", "DETAIL"})
-  void theDiagramLabelsNoCrashWithAState(EventLabels kind) {
-    var journal = Story.of(Rule.PN, "n1").click("n1", 1).crash("n1").spread(1);
-
-    assertThat(Labels.ofEvents(journal, kind)).filteredOn(it -> !it.isEmpty()).hasSize(1);
   }
 
   @Test
