@@ -2,7 +2,6 @@ package hearsay.story;
 
 import hearsay.journal.spacetime.EventLabels;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -72,10 +71,9 @@ public record Cue(int after, Content content, int line) {
       }
       var address = line.stripLeading();
       int indent = Math.min(line.length() - address.length(), columns / 2);
-      var row = ".{1,%1$d}$|.{%2$d,%3$d}/|.{%1$d}";
       int room = columns - indent;
-      return Pattern.compile(
-              String.format(Locale.ROOT, row, room, room / 2, room - 1), Pattern.DOTALL)
+      var row = "(?s).{1," + room + "}$|.{" + room / 2 + "," + (room - 1) + "}/|.{" + room + "}";
+      return Pattern.compile(row)
           .matcher(address)
           .results()
           .map(it -> " ".repeat(indent) + it.group());

@@ -130,7 +130,6 @@ public final class PageExport {
         .put("isStory", isStory)
         .put("language", Language.current().toLanguageTag());
     page.put("travel", PageWaits.TRAVEL_MILLIS).put("diagramEm", PageDiagram.EM);
-    page.put("addressPattern", LinkedText.ADDRESS.pattern());
     PageLegend.writeTo(page);
     var texts = page.putObject("texts");
     TEXT_KEYS.forEach(key -> texts.put(key, TEXTS.get(key)));

@@ -3,8 +3,10 @@ package hearsay.ui.export.page;
 import hearsay.base.text.Direction;
 import hearsay.story.Cue;
 import hearsay.story.Press;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -12,6 +14,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class PageWords {
   private final Pool<List<String>> boards = new Pool<>();
   private final ArrayNode questions = PageJson.object().arrayNode();
+
+  /// The [LinkedText#parts] of each text that has a link.
+  private final Set<List<String>> linkedTexts = new LinkedHashSet<>();
+
   private boolean isBoardOnly;
 
   /// Adds the fields of the next press to its JSON object.
@@ -19,12 +25,13 @@ final class PageWords {
     var words = press.words();
     words.ifPresent(
         it ->
-            json.put("words", Direction.marked(it.text()))
+            json.put("words", withLinks(it.text()))
                 .put("kind", it.kind().name().toLowerCase(Locale.ROOT)));
     isBoardOnly |= press.board().isAlone();
     if (!press.board().lines().isEmpty()) {
-      json.put(
-          "board", boards.indexOf(press.board().lines().stream().map(Direction::marked).toList()));
+      var lines = press.board().lines().stream().map(Direction::marked).toList();
+      json.put("board", boards.indexOf(lines));
+      addLinks(String.join("\n", lines));
     }
     if (press.question().isPresent()) {
       var question = press.question().get();
@@ -49,9 +56,23 @@ final class PageWords {
       choices
           .addObject()
           .put("letter", letter)
-          .put("text", Direction.marked(choice.text()))
+          .put("text", withLinks(choice.text()))
           .put("isRight", choice.isRight())
-          .put("why", Direction.marked(choice.why()));
+          .put("why", withLinks(choice.why()));
+    }
+  }
+
+  /// Returns a text as the page shows it, and notes its links.
+  private String withLinks(String text) {
+    var marked = Direction.marked(text);
+    addLinks(marked);
+    return marked;
+  }
+
+  private void addLinks(String shown) {
+    var parts = LinkedText.parts(shown);
+    if (parts.size() > 1) {
+      linkedTexts.add(parts);
     }
   }
 
@@ -59,6 +80,7 @@ final class PageWords {
     scene
         .put("isBoardOnly", isBoardOnly)
         .putPOJO("boards", boards.values())
+        .putPOJO("linkedTexts", linkedTexts)
         .set("questions", questions);
   }
 }

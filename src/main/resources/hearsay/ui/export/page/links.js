@@ -1,10 +1,11 @@
-// Turns the web addresses in an author's text into links, as LinkedText does for the handout. All
-// other text stays text.
-const ADDRESS = new RegExp(`(${data.addressPattern})`, 'u');
+// The author's texts that have links, each split by LinkedText so that every second part is one.
+// All other text stays text.
+const PARTS = new Map(data.scenes.flatMap(it => it.linkedTexts).map(it => [it.join(''), it]));
 
 const linkTo = href =>
   Object.assign(html('a', href), { href, target: '_blank', rel: 'noreferrer', dir: 'ltr' });
-const linked = (text = '') => text.split(ADDRESS).map((part, at) => (at % 2 ? linkTo(part) : part));
+const linked = (text = '') =>
+  (PARTS.get(text) ?? [text]).map((part, at) => (at % 2 ? linkTo(part) : part));
 
 // Returns copies of the links that a site has put in the footer. In a frame, they open a new tab.
 const onwardLinks = (selector = 'a') =>
