@@ -278,9 +278,10 @@ addEventListener('beforeprint', () => {
 });
 addEventListener('afterprint', () => {
   byId('slides').replaceChildren();
-  setPaper('slides');
   show();
 });
+// Chromium on Android fires afterprint before it prints, so the choice lasts until the next input.
+for (const type of ['click', 'keydown']) addEventListener(type, () => setPaper('slides'), true);
 addEventListener('resize', show);
 setPaper('slides');
 followAddress();

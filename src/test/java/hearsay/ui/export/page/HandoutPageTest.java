@@ -97,11 +97,15 @@ class HandoutPageTest {
     browser.open(browser.export(LECTURE), "");
     browser.value("(window.print = () => {}, byId('print-handout').click())");
 
+    // Chromium on Android ends a first round of printing before the real one.
+    browser.value("['beforeprint', 'afterprint'].forEach(it => dispatchEvent(new Event(it)))");
+
     // The text, the questions and the answers each begin a page.
     var sizes = Pattern.compile("/MediaBox \\[([^]]*)]");
     assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
         .hasSize(3)
         .containsOnly("0 0 612 792");
+    browser.press("Control");
     assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
         .hasSize(Integer.parseInt(browser.value("presses.length")))
         .containsOnly("0 0 960 540");

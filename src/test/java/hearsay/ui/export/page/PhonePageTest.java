@@ -79,6 +79,19 @@ class PhonePageTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void listsHaveTextThatIosDoesNotZoomInOn(boolean isUpright) throws Exception {
+    browser.resize(isUpright ? 390 : 750, isUpright ? 664 : 340);
+    browser.open(browser.export("scene: A\nn1+1\nscene: B\nn2+1"), "");
+
+    assertThat(
+            browser.list(
+                "[...document.querySelectorAll('select')].map(it =>"
+                    + " getComputedStyle(it).fontSize)"))
+        .containsOnly("16px");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"replicas", "gossip", "time", "inside"})
   void everyPressOfALectureIsLegibleAndAccessibleWithoutScrolling(String name) throws Exception {
     browser.open(browser.export(Path.of("assets/lectures", name + ".story")), "");
