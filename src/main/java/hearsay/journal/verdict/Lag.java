@@ -124,11 +124,19 @@ public record Lag(
         snapshot, held.totals(), held, names(nodes, lacks.and(it -> isBehind(it.name()))));
   }
 
-  /// Returns the updates that a side has, if it lacks any that are available elsewhere.
-  public Optional<UpdateSet> heldIfBehind(Group side) {
-    return side.members().stream().allMatch(this::isBehind)
+  /// Returns the updates that a side can lack. Beside the available ones, these are the updates in
+  /// a versioned counter's lower versions: in a split brain, the side that will win lacks them.
+  public UpdateSet existing() {
+    return snapshot.rule().type().hasHistory()
+        ? available
+        : UpdateSet.of(available.numbers().union(snapshot.lineageOf(snapshot.running())));
+  }
+
+  /// Returns the updates that a side has, if it lacks any of the [#existing] ones.
+  public Optional<UpdateSet> heldIfLacking(Group side) {
+    return !snapshot.rule().type().hasHistory() || side.members().stream().allMatch(this::isBehind)
         ? Optional.of(snapshot.knowledge().applied(members(side, snapshot).toList()))
-            .filter(held -> !held.containsAll(available))
+            .filter(held -> !held.containsAll(existing()))
         : Optional.empty();
   }
 

@@ -70,8 +70,8 @@ public record SideHeading(String name, String former, String value, List<Note> n
             .filter(it -> !it.members().isEmpty() && !lag.snapshot().nodes().isEmpty())
             .flatMap(
                 it ->
-                    lag.heldIfBehind(it)
-                        .map(held -> updates(Wording.LACKS, now, held, lag.available()))
+                    lag.heldIfLacking(it)
+                        .map(held -> updates(Wording.LACKS, now, held, lag.existing()))
                         .or(() -> received(sides, side)));
     return new SideHeading(
         SideNames.title(sides.origin(), side),
@@ -105,8 +105,8 @@ public record SideHeading(String name, String former, String value, List<Note> n
       var texts = quorum.titles(now, side);
       notes.add(new Note(texts.getFirst(), texts.getLast(), quorum != SideQuorum.ALL));
     }
-    lag.heldIfBehind(side)
-        .map(held -> updates(Wording.LACKS, now, held, lag.available()))
+    lag.heldIfLacking(side)
+        .map(held -> updates(Wording.LACKS, now, held, lag.existing()))
         .ifPresent(notes::add);
     oneWay(now, side).ifPresent(text -> notes.add(new Note(text, text, false)));
     return new SideHeading(
