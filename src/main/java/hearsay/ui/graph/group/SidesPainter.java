@@ -38,6 +38,9 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   /// The height from which a tinted card or disc gets its side's letter, in pixels.
   private static final double LETTERED_HEIGHT = 26;
 
+  /// The smallest font of a name above a card or disc, in pixels.
+  private static final double SMALLEST_NAME = 11;
+
   /// The size of a value that leaves the notes their whole line, in the em of an island.
   private static final double LOW_VALUE_EMS = 1.9;
 
@@ -64,7 +67,10 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
                   it.heading()::sentence, () -> paint(surface, it.island(), it.heading())));
     }
     picture.gaps().forEach(gap -> fadeIn(surface, gap.opacity(), () -> paint(surface, gap)));
-    picture.cards().forEach(card -> paintTint(surface, card.card(), card.side()));
+    picture.cards().forEach(card -> paintTint(surface, card));
+    picture.cards().stream()
+        .filter(it -> !it.name().isEmpty())
+        .forEach(it -> paintName(surface, it));
   }
 
   /// Words and cracks appear only when the cards have almost cleared their room.
@@ -192,13 +198,19 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     }
   }
 
-  private void paintTint(Surface surface, Box card, int side) {
+  private static double tintMargin(Box card) {
+    return Math.min(12, 0.14 * card.height());
+  }
+
+  private void paintTint(Surface surface, SidesPicture.Tinted tinted) {
+    var card = tinted.card();
+    var side = tinted.side();
     var isDisc = card.width() == card.height();
-    var margin = Math.min(12, 0.14 * card.height());
+    var margin = tintMargin(card);
     var halo = card.grown(margin);
     var colour = palette.sideEdge(side);
     fill(surface, halo, isDisc ? halo.width() / 2 : 2 * margin, colour);
-    if (card.height() >= LETTERED_HEIGHT) {
+    if (card.height() >= LETTERED_HEIGHT && (isDisc || tinted.name().isEmpty())) {
       var radius = Math.clamp(0.24 * card.height(), 0.8 * smallest, 15);
       var inset = isDisc ? 0.04 * card.width() : -0.45 * radius;
       var at = new Point(card.x() + inset, card.y() + inset);
@@ -208,6 +220,22 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
       surface.text(
           letter, at.x(), at.y() + 0.36 * size, Anchor.MIDDLE, size, true, palette.background());
     }
+  }
+
+  /// Writes a side's name on a tab that stands on a card's tint.
+  private void paintName(Surface surface, SidesPicture.Tinted tinted) {
+    var card = tinted.card();
+    var least = Math.max(smallest, SMALLEST_NAME);
+    var largest = Math.min(0.2 * Math.min(card.width(), card.height()), Island.NAME_TAB / 1.4);
+    var size = Math.max(least, largest);
+    // Cards may stand side by side, whereas the names above discs are far apart.
+    var room = card.width() == card.height() ? Double.MAX_VALUE : card.width() - least / 2;
+    var name = FittedLine.of(tinted.name(), size, room, least);
+    var height = 1.4 * name.size();
+    var at = new Point(card.center().x(), card.y() - 0.7 * tintMargin(card) - height / 2);
+    fill(surface, Box.around(at, name.width() + 0.7 * height, height), height / 2, palette.ink());
+    name.draw(
+        surface, at.x(), at.y() + 0.36 * name.size(), Anchor.MIDDLE, true, palette.background());
   }
 
   private static void fill(Surface surface, Box box, double radius, int argb) {

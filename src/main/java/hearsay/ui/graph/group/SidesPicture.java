@@ -10,6 +10,7 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Island;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +38,9 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
   record Gap(Box box, boolean isHealed, double opacity) {}
 
   /// A card with the index of its side.
-  public record Tinted(Box card, int side) {}
+  ///
+  /// @param name the name that a story gave to the side, if this card shows it; else empty
+  public record Tinted(Box card, int side, String name) {}
 
   /// Describes the sides, if there are several. Islands that are fading out have no heading.
   ///
@@ -66,11 +69,16 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
   private static List<Tinted> tinted(ShownSides sides, CardPlan plan) {
     var cards = new ArrayList<Tinted>();
     for (var side : sides.now().external().addToGroups(sides.running())) {
-      for (var node : NodeNames.sorted(side.members())) {
-        var card = plan.boxes().get(node);
-        if (card != null) {
-          cards.add(new Tinted(card, side.index()));
-        }
+      var name = side.givenName(sides.origin()).orElse("");
+      var boxes =
+          NodeNames.sorted(side.members()).stream()
+              .flatMap(node -> Stream.ofNullable(plan.boxes().get(node)))
+              .sorted(Comparator.comparingDouble(Box::y))
+              .toList();
+      for (var box : boxes) {
+        // Discs stand too close for a name on each, so only the topmost one has it.
+        var isNamed = box.width() != box.height() || box.equals(boxes.getFirst());
+        cards.add(new Tinted(box, side.index(), isNamed ? name : ""));
       }
     }
     return List.copyOf(cards);

@@ -40,7 +40,10 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
         || count > Island.MAX_SIDES
         || !usual.collapsed().members().isEmpty()
         || isHubDown(snapshot)) {
-      return new Arrangement(List.of(), 0, top);
+      var hasNames =
+          count > 1
+              && snapshot.groups().stream().anyMatch(it -> it.givenName(snapshot).isPresent());
+      return new Arrangement(List.of(), 0, hasNames ? top + Island.NAME_TAB : top);
     }
     var groups = snapshot.external().addToGroups(snapshot.groups());
     var seats = snapshot.seats();

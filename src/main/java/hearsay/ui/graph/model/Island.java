@@ -15,6 +15,9 @@ public record Island(int side, Set<String> cards, Box frame, double em, int note
   /// With more sides, islands would be too narrow, so the cards stay where they are.
   public static final int MAX_SIDES = 4;
 
+  /// Without islands, a side's name stands above its cards. This is its largest height, in pixels.
+  public static final double NAME_TAB = 32;
+
   /// The heights of the name with the padding above it, and of a note, in em.
   public static final double TITLE_EMS = 2.3;
 

@@ -58,6 +58,59 @@ class SidesPictureTest {
     assertThat(lag.onSideOf("n5").count(now.node("n5").orElseThrow())).hasValue(1);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "VERSIONED, n1+1 n1+1 n1+1 n2+1 n2+1, 2 3 5",
+    "VERSIONED, n1+1 n2+1, 1 1 2",
+    "VERSIONED, n1+1 n1+1 n2+1 n2-1, 2 2 4",
+    "VERSIONED, n1+1 n1+1 n1+1 n2+1 n2+1 n3+1, 3 4 5",
+    "VERSIONED, n1+1 n2+1 n3+1, 2 2 2",
+    "VERSIONED, n1+1 n1+1, 0 2 2",
+    "VERSIONED, n1+1 n1+1 n2+1; crash n2; restart n2, 0 2 2",
+    "LWW, n1+milk n1+eggs n1+bread n2+eggs n2+milk, 2 3 5",
+    "LWW, n1+milk@5 n2+eggs@5, 1 1 2",
+    "LWW, n1+milk@5 n2+milk@5, 1 1 2"
+  })
+  void aSideLacksTheUpdatesOfTheOthersEvenIfItsStateWillWin(
+      Rule rule, String updates, String counts) {
+    var now = PlayedStory.of(rule, "nodes 3; split n1 | n2 | n3; " + updates).latest();
+    var lag = Lag.of(now).withSides();
+
+    var headings = SideHeading.ofSides(ShownSides.of(now), lag);
+
+    for (int side = 0; side < 3; side++) {
+      int count = Integer.parseInt(counts.split(" ", -1)[side]);
+      assertThat(headings.get(side).notes().stream().map(SideHeading.Note::brief).toList())
+          .isEqualTo(count == 0 ? List.of() : List.of(GRAPH.text("side.lacks.count", count)));
+    }
+    assertThat(now.nodes().keySet()).noneMatch(node -> lag.onSideOf(node).isBehind(node));
+    assertThat(SideHeading.ofSides(ShownSides.of(now), Lag.NONE).values())
+        .allMatch(it -> it.notes().isEmpty());
+  }
+
+  @Test
+  void theWinningSideLacksUpdatesUntilTheyAreOverwritten() {
+    var story = "rule versioned; nodes 3; split n1 | n2 n3; n1+1 n1+1 n2+1 n2>n3; heal all; n1>n2";
+
+    assertThat(healing(story).islands().getFirst().heading().notes())
+        .map(SideHeading.Note::brief)
+        .containsExactly(GRAPH.text("side.lacks.count", 1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "nodes 5; split Africa: n1 | America: n2 | Asia: n3 | Europe: n4 | Oceania: n5",
+    "nodes 4; topology star; split Africa: n2 | Asia: n1 n4 | Oceania: n3; heal all; crash n1"
+  })
+  void sidesWithoutIslandsShowTheirNames(String story) {
+    var picture = picture(PlayedStory.of(story).latest(), Lag.NONE);
+
+    var drawn = SvgSurface.elements(new SidesPainter(Palette.of(false), picture)::paint);
+
+    assertThat(picture.islands()).isEmpty();
+    assertThat(String.join("", drawn)).contains(">Africa</text>", ">Oceania</text>");
+  }
+
   @Test
   void aNodeIsBehindASideThatReachesItOneWay() {
     var now = PlayedStory.of("nodes 2; cut n1>n2; n1+1; n2+1").latest();
