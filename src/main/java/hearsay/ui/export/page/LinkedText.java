@@ -42,11 +42,12 @@ final class LinkedText {
           "(?:['’][\\p{L}\\p{M}]+|(?:\\p{Alnum}-?[\\p{L}&&\\P{IsLatin}]|/\\p{IsHiragana})[^/_]*)$");
 
   /// What could also be the sentence: a script without spaces, a sign outside ASCII other than the
-  /// en dash of Wikipedia's titles, a last word after punctuation, and a remark in brackets.
+  /// en dash of Wikipedia's titles, a last word after punctuation or dots, and a remark in
+  /// brackets.
   private static final Pattern PROSE =
       Pattern.compile(
           ("[%1$s]|[^\\p{ASCII}%2$s–\\u200c\\u200d]|[^%2$s/.=?#&%%+@_~\\u200c\\u200d-][\\p{L}\\p{M}]+$"
-               + "|(?<!_)[(\\[<{][^(\\[<{]*[)\\]>}]$")
+               + "|\\.\\.[^/]*$|(?<!_)[(\\[<{][^(\\[<{]*[)\\]>}]$")
               .formatted(UNSPACED, LETTERS));
 
   private static final Pattern BLANKS = Pattern.compile("%s*+".formatted(BLANK));

@@ -43,7 +43,8 @@ class LinkedTextTest {
           "https://example.org/を参照",
           "https://example.org/时钟了解详情。 https://example.org/시계를 https://example.org/ได้ที่",
           "https://example.org/a:ssa https://example.org-Seite https://example.org/a-ში",
-          "https://example.org/a,and https://example.org/a—b https://example.org/a–b",
+          "https://example.org/a...and https://example.org/a,and https://example.org/a—b"
+              + " https://example.org/a–b",
           "https://example.org/a(PDF) https://example.org/a[1] https://example.org/a(2007 edition)",
           "https://example.org/a（英語） https://example.org/a・b https://example.org/a،b",
           "\u200fn1 ראו \u2068⟦https://example.org/שעון⟧\u2069, ⟦https://example.org/⟧\u200f.",
