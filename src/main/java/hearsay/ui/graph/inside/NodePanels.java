@@ -206,7 +206,7 @@ public final class NodePanels {
     // Beside the badge that counts a node's lost updates, the note would read as a denial.
     return node.lost().equals(Tally.ZERO)
         ? NodeDisk.withoutCells(
-            status, Tone.PLAIN, NODE.get("cost.none"), NODE.get("cost.none.why", name))
+            status, Tone.PLAIN, NODE.get("cost.none", name), NODE.get("cost.none.why"))
         : NodeDisk.withoutCells(status, Tone.PLAIN);
   }
 }

@@ -181,7 +181,7 @@ class NodePanelsTest {
     assertThat(disk(story.spread(1), Time.AT_REST).note()).contains(OPENED_CARD.text("cost", 2));
     assertThat(disk(story.spread(1), Time.AT_REST, Concealed.CONCLUSIONS).note()).isEmpty();
     assertThat(disk(story.tell("n1", "n2").spread(1), Time.AT_REST).note())
-        .contains(OPENED_CARD.text("cost.none.why", "n1"));
+        .contains(OPENED_CARD.text("cost.none", "n1"));
   }
 
   @Test
