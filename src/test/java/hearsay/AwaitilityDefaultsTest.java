@@ -12,6 +12,6 @@ class AwaitilityDefaultsTest {
   void defaultTimeoutIsInForceWithoutAnyRegistration() {
     assertThatThrownBy(() -> await().pollDelay(Duration.ofDays(1)).until(() -> true))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("Timeout (1 minutes)");
+        .hasMessageContaining("Timeout (1 minute)");
   }
 }
