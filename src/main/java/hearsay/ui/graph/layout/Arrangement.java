@@ -4,7 +4,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.Seat;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
@@ -39,7 +38,7 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
     if (count < 2
         || count > Island.MAX_SIDES
         || !usual.collapsed().members().isEmpty()
-        || isHubDown(snapshot)) {
+        || snapshot.down().stream().anyMatch(it -> fitsNoIsland(it.name(), snapshot))) {
       var hasNames =
           count > 1
               && snapshot.groups().stream().anyMatch(it -> it.givenName(snapshot).isPresent());
@@ -64,14 +63,12 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
         top);
   }
 
-  /// Whether a crashed node stands between three or more sides, so that no island could hold it.
-  private static boolean isHubDown(ClusterSnapshot snapshot) {
-    var sides = snapshot.groups();
-    return sides.size() > 2
-        && snapshot.down().stream()
-            .map(NodeSnapshot::name)
-            .anyMatch(
-                node -> sides.stream().filter(it -> isLinked(node, it, snapshot)).count() > 2);
+  /// Whether a crashed node stands between three or more sides, or is on a side of its own on which
+  /// no node runs.
+  private static boolean fitsNoIsland(String node, ClusterSnapshot snapshot) {
+    long linked = snapshot.groups().stream().filter(it -> isLinked(node, it, snapshot)).count();
+    return linked > 2
+        || (linked == 0 && snapshot.seats().stream().noneMatch(it -> it.nodes().contains(node)));
   }
 
   /// A node of no side, such as a crashed one, stands with a side from which it is not cut off: the

@@ -80,6 +80,14 @@ class ArrangementTest {
   }
 
   @Test
+  void aSideThatHasCrashedDoesNotMoveToAnotherSidesIsland() {
+    for (var sides : List.of("abc", "abcde")) {
+      assertThat(Splits.plan(Splits.world(sides).crash("n2").snapshot(), STAGE).islands())
+          .isEmpty();
+    }
+  }
+
+  @Test
   void islandsStandWhereTheirNodesWere() {
     assertThat(Splits.plan(Splits.world("aaabb").snapshot(), STAGE).islands())
         .map(Island::cards)
