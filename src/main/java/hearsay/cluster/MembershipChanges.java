@@ -162,8 +162,14 @@ final class MembershipChanges {
     linkEditor
         .extendPartition(next, node -> members.find(node).filter(Member::isRunning).isPresent())
         .forEach(links::setDormant);
-    links.rewire(topology.text(), next);
+    links.rewire(topology.text(), next, this::leadsToExpired);
     announceReplicas(names);
+  }
+
+  /// A node cannot know a crashed peer that the discovery server has already dropped.
+  private boolean leadsToExpired(Link link) {
+    var peer = members.get(link.to());
+    return !peer.isRunning() && discovery.omits(link.from(), peer);
   }
 
   private void journalTopology(Set<Link> next) {

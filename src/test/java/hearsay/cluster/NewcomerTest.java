@@ -81,6 +81,18 @@ class NewcomerTest {
         .getLast();
   }
 
+  @Test
+  void aNewcomerKnowsOnlyThePeersOnItsListUntilAnotherReturns() throws IOException {
+    start(settings(3), "crash n1");
+    host.scheduler().sleep(Duration.ofSeconds(30));
+    take("crash n2; join");
+    assertThat(now().node("n4").orElseThrow().peers()).containsOnlyKeys("n2", "n3");
+
+    take("manual on; restart n1");
+    host.scheduler().sleep(Duration.ofSeconds(1));
+    assertThat(now().node("n4").orElseThrow().peers()).containsOnlyKeys("n1", "n2", "n3");
+  }
+
   private List<ClientRequest.Status> results() {
     return events(cluster, JournalEvent.RequestEnded.class)
         .map(it -> it.request().status())

@@ -129,7 +129,9 @@ public final class LinkControl implements LinkTable {
 
   /// Replaces the cluster's links and notifies the affected nodes. A link keeps its faults, even if
   /// it is removed and later restored.
-  public void rewire(String topology, Set<Link> next) {
+  ///
+  /// @param isUnknown whether a new link's source learns of its target only when that restarts
+  public void rewire(String topology, Set<Link> next, Predicate<Link> isUnknown) {
     // Sorted, because the order of an immutable set varies between JVMs.
     var removed = difference(links, next).stream().sorted(NodeNames.LINK_ORDER).toList();
     var added = difference(next, links);
@@ -157,6 +159,7 @@ public final class LinkControl implements LinkTable {
     added.forEach(link -> setOutgoing(link, faults(link)));
     // Announce all new peers together, so that a node can choose which ones to contact first.
     added.stream()
+        .filter(isUnknown.negate())
         .collect(groupingBy(Link::from, LinkedHashMap::new, mapping(Link::to, toList())))
         .forEach((node, peers) -> offer(node, new Event.PeersLearned(addresses(peers))));
     (unlinksRemainingNodes(removed, next) ? next : added).forEach(this::notifyOpened);
@@ -187,6 +190,7 @@ public final class LinkControl implements LinkTable {
   /// Notifies the node and its neighbours that their links are open. Cut links are skipped.
   public void announceLinks(String node) {
     for (var neighbour : neighbours(node)) {
+      offer(neighbour, new Event.PeersLearned(addresses(Set.of(node))));
       notifyOpened(new Link(neighbour, node));
       notifyOpened(new Link(node, neighbour));
     }

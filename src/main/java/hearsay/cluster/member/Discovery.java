@@ -194,6 +194,12 @@ public final class Discovery {
     return registration != null && registration.hasList();
   }
 
+  /// Whether a node has received a peer list that lacks a peer. Thread-safe.
+  public boolean omits(String node, Member peer) {
+    var registration = registrations.get(node);
+    return registration != null && registration.hasList() && !registration.lists(peer.address());
+  }
+
   /// Whether a node can expect a peer list soon: it has asked, and no server that is stopped or
   /// external has failed to answer. Thread-safe.
   public boolean expectsList(String node) {

@@ -28,6 +28,7 @@ final class Registration {
   private final Map<JournalEvent.DiscoveryRequest, Streak> streaks =
       new EnumMap<>(JournalEvent.DiscoveryRequest.class);
   private final Lease client;
+  private volatile List<PeerAddress> listed = List.of();
   private volatile boolean hasList;
   private volatile boolean hasFailed;
   private volatile boolean isClosed;
@@ -50,6 +51,10 @@ final class Registration {
   /// Whether the node has received a peer list, and the journal says so.
   boolean hasList() {
     return hasList;
+  }
+
+  boolean lists(PeerAddress peer) {
+    return listed.contains(peer);
   }
 
   /// Whether a request has failed, and the journal says so.
@@ -82,6 +87,7 @@ final class Registration {
   private final class DiscoveryListener implements DiscoveryClient.Listener {
     @Override
     public void peers(List<PeerAddress> peers) {
+      listed = peers;
       if (!isClosed) {
         externalNodes.listed(peers, System.nanoTime());
       }
