@@ -122,6 +122,7 @@ public final class StoryRecorder implements AutoCloseable {
       throw run.latest().rounds().isOn() ? story.outOfRounds(last) : story.unsettled(last);
     }
     cluster().flushLogs();
+    cluster().awaitDiscovery(); // a restarted node registers in the background
     var fault = run.latest().ruleFaults().values().stream().findFirst();
     if (fault.isPresent()) {
       var reason = StoredText.translate(fault.get());

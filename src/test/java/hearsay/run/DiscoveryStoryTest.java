@@ -44,6 +44,15 @@ class DiscoveryStoryTest {
         .containsExactly(1, 1, value);
   }
 
+  @Test
+  void aRestartedNodeHasRegisteredWhenItsStepEnds() throws Exception {
+    var story = "nodes 2; show inside; crash n2; crash discovery; restart discovery; restart n2";
+
+    var end = play(story, on(new MemoryHost())).latest();
+
+    assertThat(end.environment().discovery().registeredNodes()).containsOnly("n1", "n2");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
