@@ -21,6 +21,7 @@ import javafx.scene.layout.VBox;
 /// to show.
 final class EmptiedFace implements CardFace {
   private static final Texts TEXTS = Texts.of(EmptiedFace.class);
+  private static final double MARGIN_EMS = 1.4;
 
   private static final int NAME_CHARACTERS = 6;
 
@@ -35,7 +36,6 @@ final class EmptiedFace implements CardFace {
     name.setId("name-" + node);
     name.setMinWidth(Region.USE_PREF_SIZE);
     emptied.setId("emptied-" + node);
-    emptied.setWrapText(true);
     recovery.setId("disk-" + node);
     recovery.setWrapText(true);
     restart.getStyleClass().setAll("restart");
@@ -53,6 +53,7 @@ final class EmptiedFace implements CardFace {
     } else {
       body.getChildren().addAll(0, List.of(emptied, recovery));
     }
+    Styles.toggle(box, "opened-face", metrics.isOpened());
     VBox.setVgrow(body, Priority.ALWAYS);
     box.getChildren().addAll(Styles.styled(header, "header"), body);
   }
@@ -67,6 +68,9 @@ final class EmptiedFace implements CardFace {
     name.show(model, metrics, NAME_CHARACTERS);
     state.setText(model.statusText());
     emptied.setText(model.emptiedText());
+    double fitting =
+        (metrics.width() - MARGIN_EMS * metrics.em()) / FittedText.ems(emptied.getText(), true);
+    emptied.setStyle("-fx-font-size: " + (int) Math.min(fitting, 1.1 * metrics.em()) + "px;");
     recovery.setText(model.recoveryText());
     Visibility.set(recovery, !model.recoveryText().isEmpty());
     // A node without a state comes from an imported trace and cannot be restarted.
