@@ -23,7 +23,7 @@ public final class LessonHash {
 
   /// Returns a hash that also ignores the texts of pages and questions. Those of choices count,
   /// because an answer names a choice by its position.
-  static String withoutWording(Lesson lesson) {
+  public static String withoutWording(Lesson lesson) {
     return of(lesson, _ -> "");
   }
 

@@ -25,9 +25,10 @@ import java.util.stream.Stream;
 /// it.
 ///
 /// @param hash the [LessonHash] of the variant that the student took
+/// @param steps that variant's [LessonHash#withoutWording]; empty if the file does not state it
 /// @param pages the student's work by page number, counted from 1
 public record SavedAnswers(
-    String student, String lesson, String hash, long seed, Map<Integer, Work> pages) {
+    String student, String lesson, String hash, String steps, long seed, Map<Integer, Work> pages) {
   private static final Texts TEXTS = Texts.of(SavedAnswers.class);
   private static final int FORMAT = 1;
   private static final String TITLE = "Hearsay answers, format ";
@@ -68,7 +69,7 @@ public record SavedAnswers(
       boolean isSolutionShown,
       boolean isSkipped) {
 
-    static Work of(Task task, PageVisit visit) {
+    public static Work of(Task task, PageVisit visit) {
       var isShown = visit.isSolutionShown();
       if (!(task instanceof Task.Question question)) {
         var done = isShown || visit.isSkipped() ? Result.NOT_DONE : Result.DONE;
@@ -106,7 +107,13 @@ public record SavedAnswers(
     for (int page = 0; page < visits.size(); page++) {
       pages.put(page + 1, Work.of(lesson.pages().get(page).task(), visits.get(page)));
     }
-    return new SavedAnswers(student.strip(), lesson.id(), LessonHash.of(lesson), seed, pages);
+    return new SavedAnswers(
+        student.strip(),
+        lesson.id(),
+        LessonHash.of(lesson),
+        LessonHash.withoutWording(lesson),
+        seed,
+        pages);
   }
 
   /// Writes the file in UTF-8. `typedSeed` is the value of `--seed`, or empty if there was none.
@@ -119,6 +126,7 @@ public record SavedAnswers(
     text.append(line("Student", student))
         .append(line("Lesson", lesson))
         .append(line("Lesson hash", hash))
+        .append(line("Steps hash", steps))
         .append(line("Seed", seed + (typedSeed.isEmpty() ? "" : " (--seed " + typedSeed + ")")));
     new TreeMap<>(pages)
         .forEach(
@@ -174,6 +182,7 @@ public record SavedAnswers(
         head.optional("Student"),
         head.required("Lesson"),
         head.required("Lesson hash"),
+        head.optional("Steps hash"),
         seed(head.required("Seed")),
         pages);
   }

@@ -4,6 +4,7 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.Page.Task;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -14,12 +15,15 @@ import java.util.stream.Stream;
 /// @param shownPage the zero-based index of the page on screen, or the page count for the summary
 /// @param visits the student's work on each page entered so far, in page order
 /// @param isOverdue whether the wait for the cluster has timed out
+/// @param review in a review, the pages that are asked again, in order and counted from 1. It is
+///   empty if the whole lesson is taken.
 public record Progress(
     int shownPage,
     Phase phase,
     List<PageVisit> visits,
     boolean isOverdue,
-    boolean isModelAnswerShown) {
+    boolean isModelAnswerShown,
+    List<Integer> review) {
   private static final Set<Control> FAULT_CONTROLS =
       Set.of(
           Control.CUT,
@@ -32,6 +36,27 @@ public record Progress(
 
   public Progress {
     visits = List.copyOf(visits);
+    review = List.copyOf(review);
+  }
+
+  public Progress(
+      int shownPage,
+      Phase phase,
+      List<PageVisit> visits,
+      boolean isOverdue,
+      boolean isModelAnswerShown) {
+    this(shownPage, phase, visits, isOverdue, isModelAnswerShown, List.of());
+  }
+
+  /// Returns the checkpoint at which a review of some pages begins. They are counted from 1.
+  public static Progress reviewOf(List<Integer> pages) {
+    var visits = Collections.nCopies(pages.getFirst(), PageVisit.BEGUN);
+    return new Progress(visits.size() - 1, Phase.ENTERING, visits, false, false, pages);
+  }
+
+  /// Whether the page with a zero-based index is the student's to do. The player does the others.
+  public boolean isAsked(int page) {
+    return review.isEmpty() || review.contains(page + 1);
   }
 
   /// Whether the student has gone back to a page that is already complete.

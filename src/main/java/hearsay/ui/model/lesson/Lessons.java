@@ -234,6 +234,19 @@ public final class Lessons {
     load(key, Way.RETAKE, () -> {});
   }
 
+  /// Asks some pages of the lesson with a [#key] again, in its next variant.
+  ///
+  /// @param pages in order, and counted from 1
+  public void review(String key, List<Integer> pages) {
+    retake(key);
+    run.submit(
+        () -> {
+          comparison.reset(pages.getFirst() - 1);
+          player = new LessonPlayer(lesson(), stage, pulseNanos, Progress.reviewOf(pages));
+          show();
+        });
+  }
+
   private void load(String key, Way way, Runnable otherwise) {
     run.submit(
         () ->

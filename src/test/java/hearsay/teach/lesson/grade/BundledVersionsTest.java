@@ -286,7 +286,7 @@ class BundledVersionsTest {
       }
       pages.put(page, work);
     }
-    new SavedAnswers(student, lesson.id(), LessonHash.of(lesson), SEED, pages)
+    new SavedAnswers(student, lesson.id(), LessonHash.of(lesson), "", SEED, pages)
         .save(folder.resolve(student + ".txt"), "");
     return marks;
   }

@@ -153,7 +153,7 @@ class VectorAnswerTest {
     var work =
         new SavedAnswers.Work(
             VECTOR.text(), "", "", SavedAnswers.Result.NOT_REVEALED, false, false);
-    var saved = new SavedAnswers("Anna", "vector-clocks", "0", 1, Map.of(3, work));
+    var saved = new SavedAnswers("Anna", "vector-clocks", "0", "", 1, Map.of(3, work));
 
     var read = SavedAnswers.parse(saved.text("")).pages().values();
 
