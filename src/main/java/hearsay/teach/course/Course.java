@@ -23,22 +23,26 @@ public final class Course {
           topic(
               "replicas",
               "one-click",
+              15,
               new Scene(REPLICAS, "The problem"),
               new Scene(REPLICAS, "Likes on three servers"),
               new Scene(REPLICAS, "A broken cable")),
-          topic("lost-updates", "two-at-once", new Scene(REPLICAS, "The highest version wins")),
-          topic("merging", "merge-maximum", new Scene(REPLICAS, "An entry for each server"))
+          topic("lost-updates", "two-at-once", 10, new Scene(REPLICAS, "The highest version wins")),
+          topic("merging", "merge-maximum", 20, new Scene(REPLICAS, "An entry for each server"))
               .with(Topic.MERGE),
-          topic("partitions", "partition-and-heal", new Scene(REPLICAS, "The ocean cable fails")),
+          topic(
+              "partitions", "partition-and-heal", 10, new Scene(REPLICAS, "The ocean cable fails")),
           topic(
               "quorums",
               "stale-read",
+              20,
               new Scene(REPLICAS, "Ask a majority"),
               new Scene(REPLICAS, "The deposit that timed out"),
               new Scene(REPLICAS, "The last seat")),
           topic(
               "gossip",
               "push-and-pull",
+              40,
               new Scene(GOSSIP, "The problem"),
               new Scene(GOSSIP, "Tell everybody yourself"),
               new Scene(GOSSIP, "Tell a random peer"),
@@ -49,6 +53,7 @@ public final class Course {
           topic(
               "inside",
               "crash-and-recover",
+              25,
               new Scene(INSIDE, "What we build"),
               new Scene(INSIDE, "A click becomes bytes"),
               new Scene(INSIDE, "A new node joins"),
@@ -58,29 +63,34 @@ public final class Course {
           topic(
                   "lamport",
                   "lamport-clocks",
+                  30,
                   new Scene(TIME, "The problem"),
                   new Scene(TIME, "A cart with timestamps"),
                   new Scene(TIME, "Who could have known?"),
                   new Scene(TIME, "Counting events"))
               .with(Topic.LAMPORT),
-          topic("vector", "vector-clocks", new Scene(TIME, "A count for each person"))
+          topic("vector", "vector-clocks", 20, new Scene(TIME, "A count for each person"))
               .with(Topic.VECTOR),
           topic(
                   "conflicts",
                   "version-vectors",
+                  20,
                   new Scene(TIME, "Perfect clocks"),
                   new Scene(REPLICAS, "A shopping cart"))
               .with(Topic.VERSION_VECTORS),
-          topic("or-set", "or-set", new Scene(REPLICAS, "A tag for each add")).with(Topic.OR_SET),
+          topic("or-set", "or-set", 20, new Scene(REPLICAS, "A tag for each add"))
+              .with(Topic.OR_SET),
           topic(
                   "fifo",
                   "overtaken",
+                  20,
                   new Scene(TIME, "A deposit and a withdrawal"),
                   new Scene(TIME, "Numbered messages"))
               .with(Topic.FIFO),
           topic(
                   "causal",
                   "two-senders",
+                  25,
                   new Scene(TIME, "A joint account"),
                   new Scene(TIME, "Messages with vectors"))
               .with(Topic.CAUSAL));
@@ -144,8 +154,8 @@ public final class Course {
 
   private Course() {}
 
-  private static CourseTopic topic(String id, String lesson, Scene... scenes) {
-    return new CourseTopic(id, List.of(scenes), lesson, Optional.empty());
+  private static CourseTopic topic(String id, String lesson, int minutes, Scene... scenes) {
+    return new CourseTopic(id, List.of(scenes), lesson, Optional.empty(), minutes);
   }
 
   public static Optional<CourseTopic> withId(String id) {

@@ -14,7 +14,10 @@ import java.util.Optional;
 ///
 /// @param scenes if there are problems, the last scene explains how to solve them
 /// @param lesson the ID of a bundled lesson
-public record CourseTopic(String id, List<Scene> scenes, String lesson, Optional<Topic> problems) {
+/// @param minutes an estimate for all parts at the first try: the planned lengths of the scenes and
+///   the lesson, and two problems of four minutes, rounded up to a multiple of five
+public record CourseTopic(
+    String id, List<Scene> scenes, String lesson, Optional<Topic> problems, int minutes) {
   private static final Texts TEXTS = Texts.of(CourseTopic.class);
 
   /// What a student does in a topic, in this order.
@@ -37,7 +40,12 @@ public record CourseTopic(String id, List<Scene> scenes, String lesson, Optional
   }
 
   CourseTopic with(Topic kind) {
-    return new CourseTopic(id, scenes, lesson, Optional.of(kind));
+    return new CourseTopic(id, scenes, lesson, Optional.of(kind), minutes);
+  }
+
+  /// Returns the position in the course, counted from 1.
+  public int number() {
+    return Course.TOPICS.indexOf(this) + 1;
   }
 
   /// Returns the name in the current language.

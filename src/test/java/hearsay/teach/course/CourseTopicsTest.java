@@ -41,6 +41,19 @@ class CourseTopicsTest {
     }
   }
 
+  @Test
+  @Tag("long")
+  void durationOfATopicIsThatOfItsParts() throws Exception {
+    for (var topic : Course.TOPICS) {
+      int watch =
+          topic.readScenes().scenes().stream().mapToInt(it -> it.minutes().orElseThrow()).sum();
+      int practise = topic.problems().isPresent() ? 2 * 4 : 0;
+      int sum = watch + lesson(topic.lesson()).minutes() + practise;
+
+      assertThat(topic.minutes()).as(topic.id()).isEqualTo(Math.ceilDiv(sum, 5) * 5);
+    }
+  }
+
   private static List<String> shown(Lecture.Part scene) {
     return scene.presses().stream()
         .map(it -> it.text() + it.board() + it.question() + it.taken())
@@ -61,7 +74,7 @@ class CourseTopicsTest {
   private String row(CourseTopic topic) {
     return "| %d. %s | %s | %s | %s |"
         .formatted(
-            Course.TOPICS.indexOf(topic) + 1,
+            topic.number(),
             topic.title(),
             topic.scenes().stream().map(it -> it.title()).collect(joining(" · ")),
             title(topic.lesson()),
@@ -75,7 +88,10 @@ class CourseTopicsTest {
   }
 
   private String title(String id) {
-    Lesson lesson = library.find(id, 1).flatMap(read -> read.lesson()).orElseThrow();
-    return "*" + lesson.title().in("en") + "*";
+    return "*" + lesson(id).title().in("en") + "*";
+  }
+
+  private Lesson lesson(String id) {
+    return library.find(id, 1).flatMap(read -> read.lesson()).orElseThrow();
   }
 }
