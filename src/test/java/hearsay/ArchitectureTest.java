@@ -178,7 +178,7 @@ class ArchitectureTest {
             "teach.practice",
             "base engine.crdt engine.rule engine.protocol engine.node journal cluster story"
                 + " run teach.lesson"),
-        Room.of("teach.course", "base story teach.practice"),
+        Room.of("teach.course", "base story teach.lesson teach.practice"),
         Room.of("ui.model", LAB + " engine.rule verify.rule"),
         Room.of("ui.draw", "base.contract base.text ui.model"),
         Room.of("ui.control", "base.contract base.text ui.model ui.draw"),

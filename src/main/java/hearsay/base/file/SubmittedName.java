@@ -17,7 +17,7 @@ record SubmittedName(String text, boolean isFolder) {
 
   /// Words for the work itself, which any student may use.
   private static final Pattern WORK =
-      Pattern.compile("pn|counter|cart|rule|crdt|answers?|solution|homework|copy");
+      Pattern.compile("pn|counter|cart|rule|crdt|answers?|solution|homework|copy|hearsay|progress");
 
   /// Words for what comes with the work, or with the download of a class's work.
   private static final Pattern EXTRA =

@@ -51,7 +51,8 @@ public final class LessonCommand {
       var places = new LinkedHashMap<String, String>();
       for (var topic : Course.TOPICS) {
         places.put(
-            topic.lesson(), CommandTexts.get("lesson.topic", places.size() + 1, topic.title()));
+            topic.lesson(),
+            CommandTexts.get("lesson.topic", topic.number(), topic.title(), topic.minutes()));
       }
       Course.MORE.forEach(group -> group.lessons().forEach(id -> places.put(id, group.title())));
       var library = LessonLibrary.open();

@@ -2,6 +2,7 @@ package hearsay.cli.option;
 
 import hearsay.cli.support.CommandTexts;
 import hearsay.story.FileKind;
+import hearsay.teach.course.CourseNames;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -21,7 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/// Command-line argument that names a built-in lesson, by its ID or title, or a lesson file.
+/// Command-line argument that names a built-in lesson, by its ID, title or topic, or a lesson file.
 public final class LessonArgument implements CommandFiles.User {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -31,6 +32,14 @@ public final class LessonArgument implements CommandFiles.User {
 
   /// The warnings that have been printed, which other variants of the lesson would repeat.
   private final Set<Problem> reported = ConcurrentHashMap.newKeySet();
+
+  /// Creates the argument of a command whose lesson is optional, which a mixin cannot express.
+  public static LessonArgument of(CommandSpec spec, String lesson) {
+    var argument = new LessonArgument();
+    argument.spec = spec;
+    argument.lesson = lesson;
+    return argument;
+  }
 
   @Override
   public void declare(CommandFiles files) {
@@ -84,10 +93,9 @@ public final class LessonArgument implements CommandFiles.User {
     return result.lesson().get();
   }
 
-  /// An ID wins over a file, and a file over a title.
+  /// An ID wins over a file, and a file over a title or a topic.
   private static Optional<String> builtInId(CommandSpec spec, String name) {
-    var library = LessonLibrary.open();
-    if (library.ids().contains(name)) {
+    if (LessonLibrary.open().ids().contains(name)) {
       return Optional.of(name);
     }
     // A title need not be a valid path, as on Windows if it has a question mark.
@@ -96,7 +104,7 @@ public final class LessonArgument implements CommandFiles.User {
       return Optional.empty();
     }
     try {
-      return Optional.of(library.idOf(name));
+      return Optional.of(CourseNames.lessonId(name));
     } catch (LessonLibrary.UnknownLesson e) {
       if (Files.exists(PathConverter.of(spec, name))) {
         return Optional.empty(); // refused as a folder when it is read

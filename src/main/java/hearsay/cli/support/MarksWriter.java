@@ -86,7 +86,7 @@ public final class MarksWriter implements AutoCloseable {
     try (var in = Files.newInputStream(file)) {
       // Dropping all else removes the differences between encodings and separators.
       var letters = new String(in.readNBytes(HEADER_BYTES), UTF_8).replaceAll("\\W", "");
-      return letters.startsWith(String.join("", columns.subList(0, 3)).replaceAll("\\W", ""));
+      return letters.startsWith(columns.stream().limit(3).collect(joining()).replaceAll("\\W", ""));
     } catch (IOException _) {
       return false;
     }

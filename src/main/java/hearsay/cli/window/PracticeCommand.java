@@ -13,6 +13,9 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.StoryException;
+import hearsay.teach.course.Course;
+import hearsay.teach.course.CourseNames;
+import hearsay.teach.course.CourseTopic;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
@@ -98,7 +101,8 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
       return null;
     }
     var file = CommandFiles.path(subject);
-    return file != null && (Files.isRegularFile(file) || subject.contains(".")) ? file : null;
+    boolean isFileName = subject.contains(".") && CourseNames.topic(subject).isEmpty();
+    return file != null && (Files.isRegularFile(file) || isFileName) ? file : null;
   }
 
   private int problems(@Nullable PracticeSheets sheets) throws IOException, InterruptedException {
@@ -141,10 +145,18 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   }
 
   private Topic topic() {
-    var known = Stream.of(Topic.values()).map(Topic::keyword).collect(Collectors.joining(", "));
+    var known =
+        Stream.of(Topic.values())
+            .map(it -> it.keyword() + " (" + Course.ofProblems(it).number() + ")")
+            .collect(Collectors.joining(", "));
     var name = Objects.requireNonNullElse(subject, "").strip();
-    var key = subject == null ? "practice.missing" : "practice.unknown";
+    var inCourse = CourseNames.topic(name);
+    var key =
+        subject == null
+            ? "practice.missing"
+            : inCourse.isEmpty() ? "practice.unknown" : "practice.none";
     return Topic.parse(name)
+        .or(() -> inCourse.flatMap(CourseTopic::problems))
         .orElseThrow(() -> Usage.error(spec, key, Printable.shortened(name), known));
   }
 

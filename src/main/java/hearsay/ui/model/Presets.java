@@ -3,6 +3,7 @@ package hearsay.ui.model;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.run.Callback;
+import hearsay.teach.course.CourseNames;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
@@ -166,7 +167,7 @@ public final class Presets {
     var read =
         isFile
             ? LessonFile.read(Path.of(name), 0)
-            : library.find(library.idOf(name), 0).orElseThrow();
+            : library.find(CourseNames.lessonId(name), 0).orElseThrow();
     if (read.lesson().isEmpty()) {
       throw new IOException(
           read.problems().stream().filter(Problem::isFatal).findFirst().orElseThrow().toString());

@@ -85,7 +85,11 @@ class LessonCommandTest {
         .anyMatch(line -> line.matches("cant-have-it-all +\\d+ min {2}The CAP theorem – .+"));
     var lines = out.toString().lines().toList();
     assertThat(lines.get(2))
-        .endsWith("[" + CLI.text("lesson.topic", 3, Course.TOPICS.get(2).title()) + "]");
+        .endsWith(
+            "["
+                + CLI.text(
+                    "lesson.topic", 3, Course.TOPICS.get(2).title(), Course.TOPICS.get(2).minutes())
+                + "]");
     assertThat(lines.getLast()).endsWith("[" + Course.MORE.getLast().title() + "]");
   }
 

@@ -1,19 +1,26 @@
 package hearsay.cli.lesson;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.file.SubmissionFolder;
 import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.file.LessonCheck;
 import hearsay.teach.lesson.grade.Homework;
+import hearsay.teach.lesson.grade.SavedProgress;
+import hearsay.teach.lesson.grade.SavedProgress.Readiness;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -113,6 +120,67 @@ class LessonGradeCommandTest {
                 Texts.of(SubmissionFolder.class).get("submissions.missing", missing)),
             TEXTS.get("nothing", directory),
             TEXTS.get("skipped", "sums.yaml", TEXTS.get("type")));
+  }
+
+  private Path saveProgress(String student) throws IOException {
+    var topics = new LinkedHashMap<String, Readiness>();
+    topics.put("replicas", Readiness.READY);
+    topics.put("merging", Readiness.BEGUN);
+    var file = directory.resolve(student + " - Hearsay progress.txt");
+    new SavedProgress(student, topics, List.of()).save(file);
+    return file;
+  }
+
+  @Test
+  void folderWithoutALessonGivesAColumnForEachTopic() throws IOException {
+    saveProgress("=Anna");
+    var table = directory.resolve("table.csv");
+    assertThat(run("lesson", "grade", directory.toString(), "--excel=" + table)).isZero();
+
+    var lines = out.toString().lines().toList();
+    assertThat(lines.getFirst())
+        .startsWith("student,1. " + Course.TOPICS.getFirst().title() + ",2. ")
+        .endsWith(",13. " + Course.TOPICS.getLast().title() + ",remarks");
+    var states = Stream.of("ready", "not_begun", "begun").map(it -> TEXTS.get("state." + it));
+    assertThat(lines).hasSize(2).last().asString().contains(states.collect(joining(",")));
+    assertThat(Files.readString(table, StandardCharsets.UTF_16)).contains("\"'=Anna\"");
+    assertThat(run("lesson", "grade", directory.toString(), "--excel=" + table)).isZero();
+  }
+
+  @Test
+  void tableDoesNotReplaceAProgressFile() throws IOException {
+    var file = saveProgress("Anna");
+
+    assertThat(run("lesson", "grade", directory.toString(), "--excel=" + file)).isEqualTo(2);
+    assertThat(file).content().startsWith("Hearsay progress");
+  }
+
+  @Test
+  void forgottenArgumentIsNamed() {
+    for (var name : List.of("merge-maximum", "3", lesson)) {
+      assertThat(run("lesson", "grade", name)).isEqualTo(2);
+      assertThat(err.toString()).contains(CommandTexts.get("lesson.grade.folder", name));
+    }
+    assertThat(run("lesson", "grade")).isEqualTo(2);
+    assertThat(run("lesson", "grade", directory.toString(), "--lesson-version=1")).isEqualTo(2);
+    assertThat(run("lesson", "grade", directory.toString())).isOne();
+    assertThat(err.toString())
+        .contains(
+            CommandTexts.get("lesson.grade.nothing"),
+            CommandTexts.get("lesson.version.alone"),
+            TEXTS.get("progress.nothing", directory));
+  }
+
+  @Test
+  void readyTopicWithoutAnAttemptIsNotCalledUntaken() throws IOException {
+    var file = saveProgress("Anna").toString();
+
+    assertThat(run("lesson", "grade", "1", file)).isZero();
+    assertThat(out.toString())
+        .contains(TEXTS.get("progress.unrecorded"))
+        .doesNotContain(TEXTS.get("progress.untaken"));
+    assertThat(run("lesson", "grade", Course.TOPICS.get(2).title(), file)).isZero();
+    assertThat(out.toString()).contains(TEXTS.get("progress.untaken"));
   }
 
   @Test

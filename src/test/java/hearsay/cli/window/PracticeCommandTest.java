@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
+import hearsay.cli.support.CommandTexts;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
@@ -69,6 +70,19 @@ class PracticeCommandTest {
     assertThat(printed().getFirst().get("boxes").toString()).isEqualTo(boxes);
   }
 
+  @ParameterizedTest
+  @CsvSource({"3, merge", "9. Vector clocks, vector", "kausale zustellung, causal"})
+  void topicIsNamedByItsNumberOrTitle(String name, String keyword) {
+    assertThat(run(name, "--json")).isZero();
+    assertThat(printed().getFirst().get("topic").stringValue()).isEqualTo(keyword);
+  }
+
+  @Test
+  void topicWithoutProblemsIsRefusedWithThoseThatHaveSome() {
+    assertThat(run("1", "--json")).isEqualTo(2);
+    assertThat(err.toString()).contains(CommandTexts.get("practice.none", "1", "lamport (8)"));
+  }
+
   @Test
   void chosenSeedsGiveTheirProblemsAndPairsAgain() {
     assertThat(run("vector", "--count", "2", "--json")).isZero();
@@ -110,7 +124,7 @@ class PracticeCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "clocks --json, 'lamport, vector, merge, version-vectors, or-set, fifo, causal'",
+    "clocks --json, 'lamport (8), vector (9), merge (3), version-vectors (10), or-set (11)'",
     "--json, version-vectors",
     "vector --json --count 1001, --count",
     "vector --json --count 0, --count",

@@ -118,8 +118,9 @@ public final class LessonLibrary {
         .orElse(List.of());
   }
 
-  /// Slashes stay, so that the path of a missing file is never taken for a title.
-  static String folded(String title) {
+  /// Returns the form in which titles are compared. Slashes stay, so that the path of a missing
+  /// file is never taken for a title.
+  public static String folded(String title) {
     var upper = title.toUpperCase(Locale.ROOT); // turns ı into I, and ß into SS
     return Normalizer.normalize(upper, Normalizer.Form.NFKD)
         .replaceAll("[^\\p{Lu}\\p{Lo}\\p{N}/\\\\]", "");

@@ -48,6 +48,11 @@ final class ClassList {
     students = pair(students, ClassList::personalSeed);
     var hasFolders = files.stream().map(Submission::folder).distinct().count() > 1;
     students = pair(students, file -> Optional.of(file.folder()).filter(_ -> hasFolders));
+    return named(students);
+  }
+
+  /// Names the students whose files are given, and sorts them by name.
+  static List<Member> named(Collection<List<Submission>> students) {
     var shared = sharedNames(students);
     Function<List<Submission>, String> name =
         each -> student(each).isEmpty() ? origin(each, shared) : student(each);

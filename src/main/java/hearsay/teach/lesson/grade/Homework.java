@@ -16,8 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The grader for a folder or zip archive of answers files and recordings. Each file is checked
-/// against its student's variant of the lesson, and unclear cases are marked "check by hand".
+/// The grader for a folder or zip archive of answers, progress files and recordings. Each file is
+/// checked against its student's variant of the lesson, and unclear cases are marked "check by
+/// hand".
 public final class Homework implements AutoCloseable {
   private static final Texts TEXTS = Texts.of(Homework.class);
 
@@ -52,16 +53,24 @@ public final class Homework implements AutoCloseable {
     return new Homework(versions.getLast(), versions);
   }
 
+  /// Like [#mark(Path, String)], for a lesson that belongs to no topic.
+  public List<Grade> mark(Path source) throws IOException {
+    return mark(source, "");
+  }
+
   /// Returns one grade for each student, sorted by name.
   ///
+  /// @param topic the ID of the lesson's topic in the course
   /// @throws IOException if the source is unreadable or contains no student's files, or if the
   ///   lesson fails to run for every submitted file
-  public List<Grade> mark(Path source) throws IOException {
-    var grader = grader();
+  public List<Grade> mark(Path source, String topic) throws IOException {
+    var grader = grader(topic);
     try (var folder = new SubmissionFolder(Submission.wanted())) {
       var items = folder.list(source);
       var unrelated = new MissingAnswers();
-      var files = read(items, grader.candidates(), unrelated);
+      var candidates = grader.candidates();
+      var read = unrelated.sift(items, item -> Submission.read(item, candidates), warnings::add);
+      var files = List.copyOf(read.values());
       var ungraded = unrelated.rows(items, files);
       if (files.isEmpty() && !ungraded.isEmpty()) {
         hasFoundNothing = true;
@@ -94,33 +103,14 @@ public final class Homework implements AutoCloseable {
     return hasFoundNothing || !failures.isEmpty();
   }
 
-  /// Returns the files that may hold answers, and adds the others to `unrelated` with the reason.
-  private List<Submission> read(
-      List<SubmissionFolder.Item> items, List<Lesson> versions, MissingAnswers unrelated) {
-    var files = new ArrayList<Submission>();
-    for (var item : items) {
-      var file = Submission.read(item, versions);
-      if (file.content() instanceof Content.Unrelated(var reason)) {
-        warnings.add(TEXTS.get("skipped", item.name(), reason));
-        unrelated.add(item, file.student(), reason);
-      } else {
-        files.add(file);
-      }
-      if (file.isNameGuessed()) {
-        warnings.add(TEXTS.get("name.guessed", item.name(), file.student()));
-      }
-    }
-    return files;
-  }
-
-  private LessonGrader grader() throws IOException {
+  private LessonGrader grader(String topic) throws IOException {
     if (versions.isEmpty()) {
       var chosen = new VersionGrader(variants, runs);
       var bundled = graders(BundledVersions.of(chosen.anyVariant().id()));
-      return new LessonGrader(chosen, bundled, List.of());
+      return new LessonGrader(chosen, bundled, List.of(), topic);
     }
     var all = graders(versions);
-    return new LessonGrader(all.getLast(), all, all.subList(0, all.size() - 1));
+    return new LessonGrader(all.getLast(), all, all.subList(0, all.size() - 1), topic);
   }
 
   private List<VersionGrader> graders(List<Variants> all) {

@@ -2,26 +2,46 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.base.file.SubmissionFolder.Item;
 import hearsay.base.file.Submitters;
+import hearsay.base.file.Upload;
+import hearsay.base.text.Texts;
 import hearsay.teach.lesson.grade.Grade.Criterion;
+import hearsay.teach.lesson.grade.Submission.Content;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The rows of the students who handed in only files without answers to the lesson.
 final class MissingAnswers {
+  private static final Texts TEXTS = Texts.of(MissingAnswers.class);
+
   private final Map<Item, String> reasons = new HashMap<>();
   private final Map<Item, String> authors = new HashMap<>();
 
-  /// Notes a file without answers.
-  ///
-  /// @param author the name that the file states, or an empty string
-  void add(Item item, String author, String reason) {
-    reasons.put(item, reason);
-    if (!author.isEmpty()) {
-      authors.put(item, author);
+  /// Reads the files, and returns those that may hold answers. It notes and reports the others.
+  Map<Item, Submission> sift(
+      List<Item> items, Function<Item, Submission> reader, Consumer<String> warn) {
+    var files = new LinkedHashMap<Item, Submission>();
+    for (var item : items) {
+      var file = reader.apply(item);
+      if (file.content() instanceof Content.Unrelated(var reason)) {
+        warn.accept(TEXTS.get("skipped", item.name(), reason));
+        reasons.put(item, reason);
+        if (!file.student().isEmpty()) {
+          authors.put(item, file.student());
+        }
+      } else {
+        files.put(item, file);
+      }
+      if (file.isNameGuessed()) {
+        warn.accept(TEXTS.get("name.guessed", item.name(), file.student()));
+      }
     }
+    return files;
   }
 
   /// Returns the rows, given all files and those that are graded.
@@ -32,7 +52,11 @@ final class MissingAnswers {
     for (var student : students) {
       var author =
           student.files().stream().flatMap(it -> Stream.ofNullable(authors.get(it))).findFirst();
-      if (!student.hasWork() && author.map(TypedText::fold).filter(names::contains).isEmpty()) {
+      // A learning platform tells two students of one name apart.
+      boolean hasRow =
+          Upload.of(student.name()).prefix().isEmpty()
+              && author.map(TypedText::fold).filter(names::contains).isPresent();
+      if (!student.hasWork() && !hasRow) {
         boolean hasNamesake =
             students.stream().filter(it -> it.name().equals(student.name())).count() > 1;
         var listing = student.listing(item -> reasons.getOrDefault(item, ""));

@@ -1,6 +1,5 @@
 package hearsay.teach.lesson.grade;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.base.file.AtomicFile;
@@ -122,10 +121,13 @@ public record SavedAnswers(
   }
 
   String text(String typedSeed) {
-    var text = new StringBuilder(TITLE + FORMAT + "\n");
-    text.append(line("Student", student))
-        .append(line("Lesson", lesson))
-        .append(line("Lesson hash", hash))
+    return TITLE + FORMAT + "\n" + line("Student", student) + body(typedSeed);
+  }
+
+  /// Returns the lines that follow the student's name.
+  String body(String typedSeed) {
+    var text = new StringBuilder(line("Lesson", lesson));
+    text.append(line("Lesson hash", hash))
         .append(line("Steps hash", steps))
         .append(line("Seed", seed + (typedSeed.isEmpty() ? "" : " (--seed " + typedSeed + ")")));
     new TreeMap<>(pages)
@@ -140,15 +142,16 @@ public record SavedAnswers(
     return text.toString();
   }
 
-  private static String line(String key, String value) {
+  static String line(String key, String value) {
     return value.isBlank() ? "" : key + ": " + Printable.line(value) + "\n";
   }
 
-  /// Whether a file that starts with these bytes holds saved answers, in whatever encoding.
-  static boolean isIn(byte[] head) {
-    var start = new String(head, ISO_8859_1);
-    // An uncompressed zip file shows the text of its entries.
-    return !start.startsWith("PK\3\4") && isIn(start.replace("\0", ""));
+  /// Counts the pages on which the student saw that they had earned a point.
+  int points() {
+    return (int)
+        pages.values().stream()
+            .filter(it -> it.result() == Result.CORRECT || it.result() == Result.DONE)
+            .count();
   }
 
   static boolean isIn(String text) {
@@ -163,10 +166,15 @@ public record SavedAnswers(
     if (header.find() && Integer.parseInt(header.group(1)) != FORMAT) {
       throw new IOException(TEXTS.get("saved.format", header.group(1)));
     }
+    return parse(text.lines().map(TypedText::plain).toList());
+  }
+
+  /// Reads lines that have been made [plain][TypedText#plain].
+  static SavedAnswers parse(List<String> lines) throws IOException {
     var head = new Fields();
     var sections = new TreeMap<Integer, Fields>();
     var current = head;
-    for (var line : text.lines().map(TypedText::plain).toList()) {
+    for (var line : lines) {
       var page = PAGE.matcher(line);
       if (page.matches()) {
         current = sections.computeIfAbsent(Integer.valueOf(page.group(1)), _ -> new Fields());
@@ -221,8 +229,14 @@ public record SavedAnswers(
   }
 
   /// The `Key: value` lines of the file's head or of one page.
-  private static final class Fields {
+  static final class Fields {
     private final Map<String, List<String>> values = new HashMap<>();
+
+    static Fields of(List<String> lines) {
+      var fields = new Fields();
+      lines.forEach(fields::add);
+      return fields;
+    }
 
     void add(String line) {
       int colon = line.indexOf(':');

@@ -10,6 +10,7 @@ import hearsay.teach.lesson.play.RunReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// The grader for [SavedAnswers]. A mark is the verdict that the student saw. The model solution
 /// can cast doubt on a verdict, but never reverses it.
@@ -19,16 +20,18 @@ final class SavedMarks {
   private SavedMarks() {}
 
   /// Returns one result for each question and each hands-on task.
-  static List<Criterion> of(SavedAnswers saved, Lesson lesson, RunReport model) {
+  ///
+  /// @param isIntact whether a checksum shows that no page was lost, so that the student never
+  ///   reached a missing one
+  static List<Criterion> of(SavedAnswers saved, boolean isIntact, Lesson lesson, RunReport model) {
     var marks = new ArrayList<Criterion>();
-    for (int page = 1; page <= lesson.pages().size(); page++) {
+    for (int page : gradedPages(lesson)) {
       var task = lesson.pages().get(page - 1).task();
       var work = saved.pages().get(page);
       var name = "page " + page;
-      if (task instanceof Task.Read) {
-        continue;
-      }
-      if (work == null) {
+      if (work == null && isIntact) {
+        marks.add(new Criterion(name, TEXTS.get("progress.unreached"), Grade.Status.UNANSWERED));
+      } else if (work == null) {
         marks.add(Criterion.byHand(name, TEXTS.get("saved.damaged", "Page " + page)));
       } else if (task instanceof Task.Question question) {
         marks.add(
@@ -38,6 +41,22 @@ final class SavedMarks {
       }
     }
     return marks;
+  }
+
+  /// Returns the results of a student who has no attempt at the lesson.
+  static List<Criterion> ofNoAttempt(Lesson lesson) {
+    var reason = TEXTS.get("progress.untaken");
+    return gradedPages(lesson).stream()
+        .map(page -> new Criterion("page " + page, reason, Grade.Status.UNANSWERED))
+        .toList();
+  }
+
+  /// Returns the numbers of the pages with a question or a task.
+  static List<Integer> gradedPages(Lesson lesson) {
+    return IntStream.rangeClosed(1, lesson.pages().size())
+        .filter(page -> !(lesson.pages().get(page - 1).task() instanceof Task.Read))
+        .boxed()
+        .toList();
   }
 
   /// Reports the pages of answers that were saved for a version which the grader does not have.

@@ -23,6 +23,10 @@ record SeedReadings(List<Long> likely, List<Long> possible) {
     possible = possible.stream().distinct().toList();
   }
 
+  static SeedReadings of(SavedAnswers saved) {
+    return new SeedReadings(List.of(saved.seed()), List.of(saved.seed()));
+  }
+
   /// Returns the readings of a `--seed` value that is known letter for letter.
   static SeedReadings exactly(String seed) {
     long current = StudentSeed.of(seed);

@@ -1,5 +1,7 @@
 package hearsay.teach.lesson.grade;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.TextFile;
@@ -28,6 +30,8 @@ record Submission(
   sealed interface Content {
     record Saved(SavedAnswers answers) implements Content {}
 
+    record Progress(SavedProgress progress) implements Content {}
+
     record Typed(AnswersFile answers) implements Content {}
 
     /// A recording. To save memory, it is read again when it is graded.
@@ -40,14 +44,27 @@ record Submission(
     record Unrelated(String reason) implements Content {}
   }
 
+  private interface TextReader {
+    Submission read(TextFile file) throws IOException;
+  }
+
   static SubmissionFolder.Wanted wanted() {
     return new SubmissionFolder.Wanted(
-        Submission::isGradable, SavedAnswers::isIn, TEXTS.get("type"));
+        Submission::isGradable, Submission::isSaved, TEXTS.get("type"));
+  }
+
+  static SubmissionFolder.Wanted wantedProgress() {
+    return new SubmissionFolder.Wanted(
+        Submission::isText, Submission::isSaved, TEXTS.get("progress.type"));
   }
 
   /// Whether the name is that of typed answers or a recording. Saved answers can have any name.
   private static boolean isGradable(String name) {
-    return hasExtension(name, SessionFile.EXTENSION) || hasExtension(name, AnswersFile.EXTENSION);
+    return hasExtension(name, SessionFile.EXTENSION) || isText(name);
+  }
+
+  private static boolean isText(String name) {
+    return hasExtension(name, AnswersFile.EXTENSION);
   }
 
   private static boolean hasExtension(String name, String extension) {
@@ -70,27 +87,60 @@ record Submission(
 
   /// Reads a file that may be for any of these versions of one lesson.
   static Submission read(SubmissionFolder.Item item, List<Lesson> versions) {
+    return read(
+        item,
+        true,
+        file ->
+            SavedAnswers.isIn(file.text())
+                ? saved(item, file, versions.getFirst())
+                : typed(item, file, versions));
+  }
+
+  /// Reads a file that should be a progress file. Any other is [Content.Unrelated].
+  static Submission readProgress(SubmissionFolder.Item item) {
+    return read(
+        item,
+        false,
+        file -> {
+          if (!SavedAnswers.isIn(file.text())) {
+            var key = file.text().isBlank() ? "progress.empty" : "progress.type";
+            return anonymous(item, new Content.Unrelated(TEXTS.get(key)));
+          }
+          var saved = SavedAnswers.parse(file.text());
+          var reason = new Content.Unrelated(TEXTS.get("progress.answers", saved.lesson()));
+          return named(item, file, saved.student(), SeedReadings.NONE, reason);
+        });
+  }
+
+  private static Submission read(
+      SubmissionFolder.Item item, boolean isRecordingWanted, TextReader otherText) {
     try {
       if (!item.problem().isEmpty()) {
+        boolean isWanted = isRecordingWanted ? isGradable(item.name()) : isText(item.name());
         return anonymous(
             item,
-            isGradable(item.name()) && !item.isHidden()
+            isWanted && !item.isHidden()
                 ? new Content.Unreadable(item.problem())
                 : new Content.Unrelated(item.problem()));
       }
-      if (hasExtension(item.name(), SessionFile.EXTENSION) && !holdsSavedAnswers(item.content())) {
+      var head = head(item.content());
+      if (hasExtension(item.name(), SessionFile.EXTENSION) && !isSaved(head)) {
         var label = StudentSeed.labelOf(SessionFile.read(item.content(), _ -> {}));
         var seed = label.isEmpty() ? SeedReadings.NONE : SeedReadings.exactly(label);
         return new Submission(item.name(), "", false, seed, new Content.Recording(item.content()));
       }
-      var file = TextFile.read(item.content(), AnswersFile.MAX_BYTES);
+      int limit = SavedProgress.isIn(text(head)) ? SavedProgress.MAX_BYTES : AnswersFile.MAX_BYTES;
+      var file = TextFile.read(item.content(), limit);
       var format = RichText.formatOf(file.text());
       if (format.isPresent()) {
         return anonymous(item, new Content.Unreadable(TEXTS.get("rich_text", format.get())));
       }
-      return SavedAnswers.isIn(file.text())
-          ? saved(item, file, versions.getFirst())
-          : typed(item, file, versions);
+      if (!SavedProgress.isIn(file.text())) {
+        return otherText.read(file);
+      }
+      var progress = SavedProgress.parse(file.text());
+      return named(
+          item, file, progress.student(), SeedReadings.NONE, new Content.Progress(progress));
     } catch (IOException e) {
       return anonymous(item, new Content.Unreadable(AtomicFile.reason(e)));
     } catch (SessionException e) {
@@ -98,10 +148,22 @@ record Submission(
     }
   }
 
-  private static boolean holdsSavedAnswers(Path file) throws IOException {
+  private static byte[] head(Path file) throws IOException {
     try (var in = Files.newInputStream(file)) {
-      return SavedAnswers.isIn(in.readNBytes(SubmissionFolder.HEAD_BYTES));
+      return in.readNBytes(SubmissionFolder.HEAD_BYTES);
     }
+  }
+
+  /// Whether a file that starts with these bytes holds saved answers or progress.
+  private static boolean isSaved(byte[] head) {
+    var start = text(head);
+    // An uncompressed zip file shows the text of its entries.
+    return !start.startsWith("PK\3\4") && (SavedAnswers.isIn(start) || SavedProgress.isIn(start));
+  }
+
+  /// Keeps the ASCII characters readable, in whatever encoding.
+  private static String text(byte[] head) {
+    return new String(head, US_ASCII).replace("\0", "");
   }
 
   private static Submission saved(SubmissionFolder.Item item, TextFile file, Lesson lesson)
@@ -117,8 +179,7 @@ record Submission(
               new Content.Unrelated(TEXTS.get("saved.other", saved.lesson())))
           : anonymous(item, new Content.Unreadable(TEXTS.get("saved.damaged", "Lesson")));
     }
-    var seed = new SeedReadings(List.of(saved.seed()), List.of(saved.seed()));
-    return named(item, file, saved.student(), seed, new Content.Saved(saved));
+    return named(item, file, saved.student(), SeedReadings.of(saved), new Content.Saved(saved));
   }
 
   private static Submission typed(

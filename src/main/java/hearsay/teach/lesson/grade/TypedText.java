@@ -14,10 +14,15 @@ final class TypedText {
   private static final Pattern FIELD =
       Pattern.compile("[^:=：]{1,50}+[:=：][*\\h\"'“„]*+(.{1,500}?)[*\\h\"'”“]*+");
 
+  private static final Pattern SPACES = Pattern.compile("\\s+");
+
   private TypedText() {}
 
   /// Replaces full-width forms and typographic spaces, dashes and apostrophes by plain ones.
   static String plain(String text) {
+    if (text.chars().allMatch(c -> c < 128)) {
+      return text.strip(); // a class's progress files have a million such lines
+    }
     return NORMALISED
         .matcher(text)
         .replaceAll(
@@ -29,25 +34,25 @@ final class TypedText {
         .strip();
   }
 
-  /// Undoes [#plain] for the value of a `Key: value` line in `text`.
+  /// Undoes [#plain] or [#spaced] for the value of a `Key: value` line in `text`.
   static String asWritten(String value, String text) {
     return text.lines()
         .map(FIELD::matcher)
         .filter(Matcher::matches)
         .map(line -> line.group(1))
-        .filter(written -> !value.isEmpty() && plain(written).equals(value))
+        .filter(written -> !value.isEmpty() && spaced(written).equals(spaced(value)))
         .findFirst()
         .orElse(value);
   }
 
-  /// Applies [#plain], collapses whitespace and lower-cases the text. Turkish `ı` and `İ` become
-  /// `i`.
+  /// Applies [#plain] and collapses whitespace.
+  static String spaced(String text) {
+    return SPACES.matcher(plain(text)).replaceAll(" ");
+  }
+
+  /// Applies [#spaced] and lower-cases the text. Turkish `ı` and `İ` become `i`.
   static String fold(String text) {
-    return plain(text)
-        .toUpperCase(Locale.ROOT)
-        .toLowerCase(Locale.ROOT)
-        .replace("i\u0307", "i")
-        .replaceAll("\\s+", " ");
+    return spaced(text).toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT).replace("i\u0307", "i");
   }
 
   /// Applies [#fold] and strips enclosing quotes, brackets, asterisks and final punctuation.

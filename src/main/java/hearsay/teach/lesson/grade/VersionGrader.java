@@ -57,6 +57,17 @@ final class VersionGrader {
     return stamp(stamp.seed()).hash().equalsIgnoreCase(stamp.hash());
   }
 
+  /// Whether the answers are for a variant with the same steps and questions, however worded.
+  boolean hasStepsOf(SavedAnswers saved) throws IOException {
+    return LessonHash.withoutWording(lesson(saved.seed())).equalsIgnoreCase(saved.steps());
+  }
+
+  /// Returns the share of this version's points that the student was shown, from 0 to 1.
+  double share(SavedAnswers saved) throws IOException {
+    int total = SavedMarks.gradedPages(lesson(saved.seed())).size();
+    return (double) saved.points() / Math.max(1, total);
+  }
+
   /// Starts to run a variant in the background.
   void startRun(long seed) {
     var _ = find(seed).map(lesson -> runs.start(lesson, seed));

@@ -49,7 +49,7 @@ class ScoreTest {
     assertThat(score.points()).isEqualTo(points);
     assertThat(score.missedPages()).hasToString(missed);
     assertThat(score.hasSkips()).isEqualTo(hasSkips);
-    var marks = SavedMarks.of(SavedAnswers.of("Ada", QUIZ, 0, visits), QUIZ, MODEL);
+    var marks = SavedMarks.of(SavedAnswers.of("Ada", QUIZ, 0, visits), false, QUIZ, MODEL);
     assertThat(marks).hasSize(score.total());
     assertThat(marks.stream().filter(mark -> !mark.isMet()).map(Grade.Criterion::name))
         .containsExactlyElementsOf(score.missedPages().stream().map(n -> "page " + n).toList());
