@@ -166,10 +166,14 @@ public record SavedAnswers(
     if (header.find() && Integer.parseInt(header.group(1)) != FORMAT) {
       throw new IOException(TEXTS.get("saved.format", header.group(1)));
     }
-    return parse(text.lines().map(TypedText::plain).toList());
+    var saved = parse(text.lines().map(TypedText::plain).toList());
+    if (saved.lesson.isEmpty() || saved.hash.isEmpty()) {
+      throw damaged(saved.lesson.isEmpty() ? "Lesson" : "Lesson hash");
+    }
+    return saved;
   }
 
-  /// Reads lines that have been made [plain][TypedText#plain].
+  /// Reads lines that have been made [plain][TypedText#plain]. The lesson and hash may be empty.
   static SavedAnswers parse(List<String> lines) throws IOException {
     var head = new Fields();
     var sections = new TreeMap<Integer, Fields>();
@@ -188,8 +192,8 @@ public record SavedAnswers(
     }
     return new SavedAnswers(
         head.optional("Student"),
-        head.required("Lesson"),
-        head.required("Lesson hash"),
+        head.optional("Lesson"),
+        head.optional("Lesson hash"),
         head.optional("Steps hash"),
         seed(head.required("Seed")),
         pages);

@@ -93,6 +93,8 @@ class SavedAnswersTest {
           : 5| @ : 6| @ CHECK_BY_HAND MET MET
           Page 4|Answer: 7|Outcome: 7|Result: correct|Help: none @ '' @ MET MET CHECK_BY_HAND
           hash: @ hash: 0 @ CHECK_BY_HAND CHECK_BY_HAND CHECK_BY_HAND
+          Lesson: quiz @ '' @ CHECK_BY_HAND
+          Lesson hash: @ Hash: @ CHECK_BY_HAND
           format 1 @ format 2 @ CHECK_BY_HAND
           Result: done @ Result: fine @ CHECK_BY_HAND
           Page 4 @ Page 2 @ CHECK_BY_HAND

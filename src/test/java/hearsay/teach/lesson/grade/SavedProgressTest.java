@@ -47,6 +47,14 @@ class SavedProgressTest {
   }
 
   @Test
+  void attemptAtAnUnknownLessonDoesNotSpoilTheFile() throws IOException {
+    var unknown = new Attempt(new SavedAnswers("", "", "", "", -1, Map.of()), "");
+    var progress = ProgressFiles.of("Al", "rbn", unknown);
+
+    assertThat(SavedProgress.parse(progress.text())).isEqualTo(progress);
+  }
+
+  @Test
   void survivesEditorsAndMailPrograms() throws IOException {
     List<UnaryOperator<String>> changes =
         List.of(
