@@ -77,7 +77,7 @@ class AnsweringTest {
     assertThat(headline()).isEqualTo(ScoreText.headline(1, 2));
     assertThat(lab.isShown(".lesson-score .lesson-tick")).isFalse();
     assertThat(lab.isShown("#lessonRevise2")).isFalse();
-    var score = new ScoreText(new Score(2, List.of(1), false)).spoken();
+    var score = new ScoreText(new Score(2, List.of(1), false, false)).spoken();
     lab.until(() -> spoken.stream().anyMatch(line -> score.stream().allMatch(line::contains)));
     student.press("#lessonRevise1");
     assertThat(student.playing().progress().shownPage()).isZero();

@@ -18,6 +18,7 @@ import hearsay.teach.lesson.expression.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,8 @@ import java.util.Queue;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// The state machine that steps through a lesson, running each page once.
+/// The state machine that steps through a lesson, running each page once. In a review
+/// ([Progress#review]), it stops only at the asked pages, and catches up over the others.
 ///
 /// The player is driven by [#pulse] and user input, never blocks, and uses no threads, clocks or
 /// files. User input can arrive late, so input that does not apply to the current phase is ignored.
@@ -62,6 +64,7 @@ public final class LessonPlayer {
   private final Queue<Instruction> script = new ArrayDeque<>();
 
   private final List<PageVisit> visits = new ArrayList<>();
+  private List<Integer> review = List.of();
   private Snapshots snapshots;
   private Phase phase = Phase.ENTERING;
   private int shownPage;
@@ -108,13 +111,22 @@ public final class LessonPlayer {
       enter(0);
       return;
     }
+    review = checkpoint.review();
+    require(
+        review.stream().allMatch(page -> page <= lesson.pages().size()),
+        "a review's pages must exist");
     visits.addAll(checkpoint.visits());
     shownPage = checkpoint.shownPage();
     phase = checkpoint.phase();
     if (phase != Phase.FINISHED) {
-      script.addAll(recovery().catchUp());
-      script.add(new Instruction.Recovered());
+      catchUp(0);
     }
+  }
+
+  /// Plays from the start of a page to the furthest page's task, without pauses for an audience.
+  private void catchUp(int from) {
+    script.addAll(recovery().catchUp(from));
+    script.add(new Instruction.Recovered());
   }
 
   /// Returns the student's work so far, at the start of the first page that is not complete. A page
@@ -125,12 +137,17 @@ public final class LessonPlayer {
       kept.add(kept.removeLast().left(snapshots.now().position()));
     }
     if (progress().isComplete(lesson)) {
-      return new Progress(kept.size(), Phase.FINISHED, kept, false, false);
+      beginUpTo(lesson.pages().size() - 1, kept);
+      return new Progress(kept.size(), Phase.FINISHED, kept, false, false, review);
     }
     if (phase.isDone() && !(page().task() instanceof Task.Read)) {
-      kept.add(PageVisit.BEGUN);
+      beginUpTo(progress().askedAfter(kept.size() - 1, lesson), kept);
     }
-    return new Progress(kept.size() - 1, Phase.ENTERING, kept, false, false);
+    return new Progress(kept.size() - 1, Phase.ENTERING, kept, false, false, review);
+  }
+
+  private static void beginUpTo(int page, List<PageVisit> visits) {
+    visits.addAll(Collections.nCopies(page + 1 - visits.size(), PageVisit.BEGUN));
   }
 
   /// Advances the lesson as far as possible without user input. `nanos` is monotonic real time.
@@ -332,27 +349,34 @@ public final class LessonPlayer {
     return PageVisit.Outcome.of(question, AnswerKey.of(question, snapshots), visit.answer());
   }
 
-  /// Moves forward one page. A new page is entered only if the current one is complete.
+  /// Moves to the next asked page. A new page is entered only if the current one is complete.
   public void next() {
+    int next = progress().askedAfter(shownPage, lesson);
     if (progress().isPast()) {
-      shownPage++;
+      shownPage = next;
     } else if (phase.isDone()) {
       isSkipping = false;
       updateVisit(visit -> visit.left(snapshots.now().position()));
-      if (visits.size() < lesson.pages().size()) {
-        enter(visits.size());
+      if (next < lesson.pages().size()) {
+        enter(next);
       } else {
-        shownPage = visits.size();
+        beginUpTo(next - 1, visits);
+        shownPage = next;
         setPhase(Phase.FINISHED);
       }
     }
   }
 
   private void enter(int page) {
+    int from = visits.size();
     shownPage = page;
-    visits.add(PageVisit.BEGUN);
+    beginUpTo(page, visits);
     setPhase(Phase.ENTERING);
-    enqueue(lesson.pages().get(page).entryCommands());
+    if (from < page) {
+      catchUp(from);
+    } else {
+      enqueue(page().entryCommands());
+    }
   }
 
   private void enqueue(Collection<Command> commands) {
@@ -364,8 +388,10 @@ public final class LessonPlayer {
 
   /// Switches to an edited version of the lesson without rerunning any command. The player stays on
   /// the current page, or moves to the last page if the current page no longer exists. A student's
-  /// answer is discarded if the question's type or number of options has changed.
+  /// answer is discarded if the question's type or number of options has changed. A review becomes
+  /// the whole lesson, because its page numbers may now mean other pages.
   public void revise(Lesson next) {
+    review = List.of();
     var before = lesson.pages();
     var pages = next.pages();
     lesson = next;
@@ -397,10 +423,11 @@ public final class LessonPlayer {
         : one.getClass() == other.getClass();
   }
 
-  /// Shows the previous page without undoing any command.
+  /// Shows the previous asked page without undoing any command.
   public void back() {
     isSkipping = false;
-    shownPage = Math.max(0, shownPage - 1);
+    int before = progress().askedBefore(shownPage);
+    shownPage = before < 0 ? shownPage : before;
   }
 
   /// Returns the journal position at which the student's own moves began, while their task is open,
@@ -660,8 +687,8 @@ public final class LessonPlayer {
   }
 
   public Progress progress() {
-    return new Progress(
-        shownPage, phase, visits, waitedNanos > Page.WAIT_TIMEOUT.toNanos(), isModelAnswerShown);
+    boolean isOverdue = waitedNanos > Page.WAIT_TIMEOUT.toNanos();
+    return new Progress(shownPage, phase, visits, isOverdue, isModelAnswerShown, review);
   }
 
   /// Returns the step that the audience is watching, if there is one.

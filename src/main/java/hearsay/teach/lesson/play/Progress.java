@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// An immutable snapshot of a student's progress through a lesson.
@@ -59,6 +60,31 @@ public record Progress(
     return review.isEmpty() || review.contains(page + 1);
   }
 
+  public boolean isReview() {
+    return !review.isEmpty();
+  }
+
+  /// Returns the index of the last asked page before an index; -1 if there is none.
+  public int askedBefore(int page) {
+    int before = page - 1;
+    while (before >= 0 && !isAsked(before)) {
+      before--;
+    }
+    return before;
+  }
+
+  /// Returns the index of the first asked page after an index, or else that of the summary.
+  int askedAfter(int page, Lesson lesson) {
+    int pages = lesson.pages().size();
+    return IntStream.range(page + 1, pages).filter(this::isAsked).findFirst().orElse(pages);
+  }
+
+  /// Returns the index of the page that the cluster has reached. A review never plays the pages
+  /// after its last one.
+  public int furthestPage() {
+    return askedBefore(visits.size());
+  }
+
   /// Whether the student has gone back to a page that is already complete.
   public boolean isPast() {
     return shownPage < pagesCompleted();
@@ -89,9 +115,10 @@ public record Progress(
         : unlocked;
   }
 
-  /// Whether the lesson's last page is complete.
+  /// Whether the last asked page is complete.
   public boolean isComplete(Lesson lesson) {
-    return phase == Phase.FINISHED || (phase.isDone() && visits.size() == lesson.pages().size());
+    return phase == Phase.FINISHED
+        || (phase.isDone() && askedAfter(visits.size() - 1, lesson) == lesson.pages().size());
   }
 
   /// Whether the student has answered a question, or done a task without *Show me* or *Skip*.
@@ -99,7 +126,8 @@ public record Progress(
     for (int page = 0; page < visits.size(); page++) {
       var visit = visits.get(page);
       boolean isTaskDone =
-          lesson.pages().get(page).task() instanceof Task.Turn
+          isAsked(page)
+              && lesson.pages().get(page).task() instanceof Task.Turn
               && (page < pagesCompleted() || phase.isDone());
       if (visit.answer() != null
           || (isTaskDone && !visit.isSolutionShown() && !visit.isSkipped())) {
@@ -110,7 +138,7 @@ public record Progress(
   }
 
   public boolean hasTaskLeft(Lesson lesson) {
-    return tasksLeft(lesson).findAny().isPresent();
+    return !isComplete(lesson) && tasksLeft(lesson).findAny().isPresent();
   }
 
   private Stream<Task> tasksLeft(Lesson lesson) {

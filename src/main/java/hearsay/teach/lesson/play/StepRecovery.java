@@ -70,14 +70,14 @@ record StepRecovery(Lesson lesson, int page) {
     plan.add(new Instruction.Reset());
     plan.add(new Instruction.RestoreDelivery());
     plan.add(new Instruction.Remember(LessonPlayer.START));
-    plan.addAll(catchUp());
+    plan.addAll(catchUp(0));
     return plan;
   }
 
-  /// Returns instructions that take a cluster from the lesson's start to this page's task.
-  List<Instruction> catchUp() {
+  /// Returns instructions that take a cluster from the start of page `from` to this page's task.
+  List<Instruction> catchUp(int from) {
     var plan = new ArrayList<Instruction>();
-    for (int index = 0; index <= page; index++) {
+    for (int index = from; index <= page; index++) {
       var step = lesson.pages().get(index);
       plan.addAll(Instruction.of(step.entryCommands()));
       plan.add(new Instruction.Await(step.ready()));
