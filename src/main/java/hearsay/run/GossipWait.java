@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 
 /// Waits for the consequences of a story's steps. All steps share one allowance for slow gossip.
 /// Not thread-safe.
-final class GossipWait {
+public final class GossipWait {
   static final Duration HURRY_LIMIT = Duration.ofSeconds(10);
 
   /// How long gossip normally takes at most, apart from [#USUAL_HOPS] message delays.
@@ -55,7 +55,7 @@ final class GossipWait {
 
   /// Lets gossip that the user is watching finish at full speed, and the nodes log it. It gives up
   /// on gossip that takes long, as it may on a link that loses almost everything.
-  static void hurry(Cluster cluster) {
+  public static void hurry(Cluster cluster) {
     hurryGossip(cluster);
     cluster.flushLogs();
   }

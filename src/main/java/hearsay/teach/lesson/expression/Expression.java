@@ -72,6 +72,14 @@ public record Expression(String text, Term term) {
     return term.isConstant();
   }
 
+  /// Whether the condition is [#SETTLED], alone or joined to others by `and`.
+  public boolean requiresSettled() {
+    return term.equals(SETTLED.term)
+        || (term instanceof Term.Junction(boolean isAnd, var parts)
+            && isAnd
+            && parts.contains(SETTLED.term));
+  }
+
   /// Returns the label that the expression asks for, if it is a call such as `vector(n3)`.
   public Optional<Label> label() {
     if (!(term instanceof Term.Call(var function, var arguments))

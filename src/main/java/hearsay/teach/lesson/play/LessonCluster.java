@@ -35,6 +35,9 @@ public interface LessonCluster {
   /// Skips the rest of the gossip round in progress. Its result stays the same.
   default void finishRound() {}
 
+  /// Lets the gossip in progress settle at full speed.
+  default void finishGossip() {}
+
   /// Starts a fresh cluster with the lesson's setup. An implementation that lets users change the
   /// nodes or the topology must override this method.
   default void reset(Lesson lesson) {

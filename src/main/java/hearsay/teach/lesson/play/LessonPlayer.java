@@ -251,7 +251,7 @@ public final class LessonPlayer {
         return tryPerform(command);
       }
       case Instruction.Await(var condition) -> {
-        return condition.holds(snapshots);
+        return tryAwait(condition);
       }
       case Instruction.AwaitRound _ -> {
         return tryEndRound();
@@ -265,6 +265,18 @@ public final class LessonPlayer {
       case Instruction.Recovered _ -> {}
     }
     return true;
+  }
+
+  /// A recovery does not watch gossip spread. It hurries only where the lesson waits for the end of
+  /// that gossip, because any other condition might be overshot.
+  private boolean tryAwait(Expression condition) {
+    if (script.contains(new Instruction.Recovered())
+        && condition.requiresSettled()
+        && !Expression.SETTLED.holds(snapshots)) {
+      cluster.finishGossip();
+      return false;
+    }
+    return condition.holds(snapshots);
   }
 
   /// Commands in a row take effect before any message arrives. So the cluster's time stands still

@@ -12,6 +12,7 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.Callback;
+import hearsay.run.GossipWait;
 import hearsay.run.RunController;
 import hearsay.run.Scene;
 import hearsay.teach.lesson.Lesson;
@@ -111,6 +112,20 @@ public final class LessonStage implements LessonCluster, AutoCloseable {
           return round;
         },
         callback(round, () -> {}));
+  }
+
+  @Override
+  public void finishGossip() {
+    var wait = new Command.Wait();
+    run.actLive(
+        wait + " …",
+        sides -> {
+          sides.all().stream()
+              .filter(Cluster.class::isInstance)
+              .forEach(side -> GossipWait.hurry(side.asCluster()));
+          return wait;
+        },
+        callback(wait, () -> {}));
   }
 
   /// A lesson's `start over` returns to the initial setup, with the current consistency, gossip and
