@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.text.Texts;
 import hearsay.story.BundledLecture;
+import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
@@ -54,6 +55,7 @@ public final class LessonPane extends BorderPane {
   private final FileActions files;
   private final Label title = label("", "lesson-title");
   private final Label pageNumber = new Label();
+  private final Label review = label("", "lesson-review");
   private final Button restart;
   private final Button allLessons = new Button();
   private final ScrollPane scrollPane = new ScrollPane();
@@ -106,7 +108,7 @@ public final class LessonPane extends BorderPane {
     var navigation = new BorderPane(null, null, pageNumber, null, allLessons);
     BorderPane.setAlignment(pageNumber, Pos.CENTER);
     content.layoutBoundsProperty().subscribe((_, _) -> Platform.runLater(this::fitAnswers));
-    setTop(new VBox(navigation, header, new DraftProblems(lessons)));
+    setTop(new VBox(navigation, header, review, new DraftProblems(lessons)));
     content.setMinHeight(0);
     Runnable showAgain = () -> show(lessons.viewProperty().get());
     lessons.viewProperty().addListener(any -> showAgain.run());
@@ -126,8 +128,7 @@ public final class LessonPane extends BorderPane {
   }
 
   void show(View view) {
-    pageNumber.setText(position(view));
-    Visibility.set(pageNumber, !pageNumber.getText().isEmpty());
+    showPosition(view);
     Visibility.set(allLessons, view instanceof View.Playing);
     Visibility.set(restart, view instanceof View.Playing);
     // Keep the keyboard focus across the rebuild.
@@ -171,12 +172,21 @@ public final class LessonPane extends BorderPane {
     }
   }
 
-  /// Describes the user's position in the lesson.
-  private static String position(View view) {
-    return view instanceof View.Playing(var lesson, var progress)
-            && progress.shownPage() < lesson.pages().size()
-        ? TEXTS.get("page.of", progress.shownPage() + 1, lesson.pages().size())
-        : "";
+  /// Describes the user's position in the lesson or the review.
+  private void showPosition(View view) {
+    pageNumber.setText("");
+    review.setText("");
+    if (view instanceof View.Playing(var lesson, var progress)
+        && progress.shownPage() < lesson.pages().size()) {
+      if (progress.isReview()) {
+        boolean isTask = lesson.pages().get(progress.shownPage()).task() instanceof Task.Turn;
+        var key = isTask ? "review.task" : "review.question";
+        review.setText(TEXTS.get(key, progress.placeInReview(), progress.review().size()));
+      } else {
+        pageNumber.setText(TEXTS.get("page.of", progress.shownPage() + 1, lesson.pages().size()));
+      }
+    }
+    Stream.of(pageNumber, review).forEach(it -> Visibility.set(it, !it.getText().isEmpty()));
   }
 
   /// Shrinks the text until the answer options, the outcome or the exam question are fully visible.
@@ -193,21 +203,27 @@ public final class LessonPane extends BorderPane {
       page.setStyle("-fx-font-size: " + size / 100.0 + "em");
       applyCss();
       layout();
-      if (within(page, answers).getMaxY() - answeredTop(page) <= scrollPane.getHeight()) {
+      if (within(page, answers).getMaxY() - keptTop(page) <= scrollPane.getHeight()) {
         return;
       }
     }
   }
 
-  /// Returns where an answered question starts on the page, or 0 if there is none.
-  private static double answeredTop(Region page) {
+  /// Returns where the part of the page starts that must stay in view: an answered question, or
+  /// else all but the words of earlier pages.
+  private static double keptTop(Region page) {
     var isAnswered = page.lookup("#lessonHappened") != null;
     var question = page.lookup(isAnswered ? ".lesson-question" : ".lesson-exam.answered");
-    return question == null ? 0 : question.getLayoutY();
+    if (question != null) {
+      return question.getLayoutY();
+    }
+    var earlier = page.lookup(".lesson-earlier");
+    return earlier == null ? 0 : earlier.getBoundsInParent().getMaxY();
   }
 
   /// Scrolls an answered question to the top if the whole page does not fit. It scrolls further
-  /// only if the question is so long that it would hide the correct answer.
+  /// only if the question is so long that it would hide the correct answer. The words of earlier
+  /// pages get the room that is left.
   private void showOutcome() {
     if (!(scrollPane.getContent() instanceof Region page)) {
       return;
@@ -217,9 +233,9 @@ public final class LessonPane extends BorderPane {
     var right = page.lookup(".vote-option.right");
     if (outcome != null) {
       var needed = within(page, outcome).getMaxY() - scrollPane.getViewportBounds().getHeight();
-      scroll(page, Math.max(answeredTop(page), Math.ceil(needed) + 1));
-    } else if (exam != null) {
-      scroll(page, answeredTop(page));
+      scroll(page, Math.max(keptTop(page), Math.ceil(needed) + 1));
+    } else if (exam != null || page.lookup(".lesson-earlier") != null) {
+      scroll(page, keptTop(page));
     } else if (right != null) {
       // Include the advice if the correct option stays visible.
       var last = requireNonNullElse(page.lookup(".vote-advice"), right);

@@ -20,6 +20,7 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.lesson.Study;
 import java.util.List;
 import java.util.Locale;
@@ -52,6 +53,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
       }
       return column;
     }
+    addEarlierWords(parts);
     var isAsking = page().task() instanceof Task.Question question && question.text().isEmpty();
     parts.add(label(lessons.text(page().text()), isAsking ? "lesson-question" : "lesson-say"));
     switch (page().task()) {
@@ -69,6 +71,16 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
       parts.add(link("lessonSkip", TEXTS.get("skip"), lessons::skip));
     }
     return column;
+  }
+
+  private void addEarlierWords(ObservableList<Node> parts) {
+    var earlier = new ShownPage(playing).earlierWords(Lessons.language());
+    if (!earlier.isEmpty()) {
+      var box =
+          FormControls.column("lesson-earlier", label(TEXTS.get("review.earlier"), "entry-title"));
+      earlier.forEach(words -> box.getChildren().add(label(words, "lesson-definition")));
+      parts.add(box);
+    }
   }
 
   private boolean isSummary() {
@@ -245,6 +257,9 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     } else if (question.form() != Page.Form.CHOICE) {
       parts.add(instructions(question.form()));
     }
+    if (playing.progress().isReview()) {
+      return; // it is neither handed in nor put to a class
+    }
     if (isForTeacher()) {
       parts.add(reason());
     }
@@ -296,7 +311,8 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   /// Creates the footer. Its last row has the same place on every page.
   Region footer() {
     var back = button("lessonBack", TEXTS.get("back"), files.back());
-    back.setDisable(playing.progress().shownPage() == 0 && phase() != Phase.TURN);
+    var progress = playing.progress();
+    back.setDisable(progress.askedBefore(progress.shownPage()) < 0 && phase() != Phase.TURN);
     var forward = isSummary() ? proceed() : isAsking() ? submit() : next();
     HBox.setHgrow(forward, Priority.ALWAYS);
     if (forward.getText().length() > MAX_BUTTON_CHARACTERS) {
@@ -307,6 +323,8 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     var footer = FormControls.column("lesson-footer", turning);
     if (isSummary()) {
       footer.getChildren().addFirst(label(lessons.study().describeNext(), "next-thing"));
+    }
+    if (isSummary() && !progress.isReview()) {
       footer.getChildren().addFirst(new HandInView(lessons.handIn(), files.saveAnswers()));
     }
     footer.setMinHeight(Region.USE_PREF_SIZE);

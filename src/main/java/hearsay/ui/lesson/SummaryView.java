@@ -18,7 +18,8 @@ import javafx.scene.Node;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.VBox;
 
-/// The page that ends a lesson: score, key idea, exam question, terms and reference.
+/// The page that ends a lesson: score, key idea, exam question, terms and reference. A review ends
+/// with its score alone.
 record SummaryView(Lessons lessons, View.Playing playing) {
   private static final Texts TEXTS = Texts.of(SummaryView.class);
 
@@ -28,6 +29,9 @@ record SummaryView(Lessons lessons, View.Playing playing) {
     lessons.score(playing).map(this::score).ifPresent(parts::add);
     if (lessons.score(playing).isPresent()) {
       lessons.study().topicOfLesson().map(this::standing).ifPresent(parts::add);
+    }
+    if (playing.progress().isReview()) {
+      return parts;
     }
     parts.add(label(TEXTS.get("idea"), "quiet"));
     parts.add(label(lessons.text(playing.lesson().idea()), "lesson-idea"));
@@ -57,9 +61,9 @@ record SummaryView(Lessons lessons, View.Playing playing) {
             ? PageParts.verdict(text.headline(), true)
             : label(text.headline(), "lesson-question");
     var box = FormControls.column("lesson-score", headline);
-    if (!score.isFull()) {
+    if (!text.pagesToRevise().isEmpty()) {
       var pages = new FlowPane(label(TEXTS.get("revise"), "entry-title"));
-      for (int page : score.missedPages()) {
+      for (int page : text.pagesToRevise()) {
         var name = TEXTS.get("revise.page", page);
         pages.getChildren().add(link("lessonRevise" + page, name, () -> lessons.backTo(page)));
       }

@@ -64,6 +64,11 @@ public record Progress(
     return !review.isEmpty();
   }
 
+  /// Returns the place of the page on screen among those of the review, counted from 1.
+  public int placeInReview() {
+    return review.indexOf(shownPage + 1) + 1;
+  }
+
   /// Returns the index of the last asked page before an index; -1 if there is none.
   public int askedBefore(int page) {
     int before = page - 1;

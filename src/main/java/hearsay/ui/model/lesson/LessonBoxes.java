@@ -90,8 +90,8 @@ public final class LessonBoxes {
       shownUntil.clear();
     }
     var visits = playing.progress().visits();
-    if (page != visits.size() - 1) {
-      page = visits.size() - 1;
+    if (page != playing.progress().furthestPage()) {
+      page = playing.progress().furthestPage();
       latest = null;
     }
     var current = playing.lesson().pages().get(page);
@@ -111,8 +111,8 @@ public final class LessonBoxes {
     if (run != null) {
       new ShownPage(playing).labels().ifPresent(kind -> shownUntil.put(kind, run.end()));
     }
-    var answer = visits.getLast().answer();
-    var outcome = visits.getLast().outcome();
+    var answer = visits.get(page).answer();
+    var outcome = visits.get(page).outcome();
     if (label != null && answer != null && outcome != null) {
       diagnoses.computeIfAbsent(page, _ -> mark(label, answer.prediction(), outcome.key().right()));
     }

@@ -11,6 +11,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.play.SummarySection;
 import hearsay.teach.lesson.play.ValueText;
+import hearsay.ui.model.lesson.Lessons.View;
 import java.text.MessageFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,17 +33,27 @@ public record LessonSpeech(Lesson lesson, String language) {
     var pages = lesson.pages();
     int shown = progress.shownPage();
     if (shown == pages.size()) {
-      return summary(progress.isModelAnswerShown());
+      return progress.isReview() ? List.of() : summary(progress.isModelAnswerShown());
     }
     var lines = new ArrayList<String>();
-    lines.add(say("page", shown + 1, pages.size(), text(pages.get(shown).text())));
+    if (progress.isReview()) {
+      var key = pages.get(shown).task() instanceof Task.Turn ? "review.task" : "review.question";
+      lines.add(say(key, progress.placeInReview(), progress.review().size()));
+      var earlier = new ShownPage(new View.Playing(lesson, progress)).earlierWords(language);
+      if (!earlier.isEmpty()) {
+        lines.add(say("earlier", String.join(" ", earlier)));
+      }
+      lines.add(text(pages.get(shown).text()));
+    } else {
+      lines.add(say("page", shown + 1, pages.size(), text(pages.get(shown).text())));
+    }
     var phase = progress.isPast() ? Phase.READY : progress.phase();
     if (phase != Phase.ENTERING) {
       var visit = progress.visits().get(shown);
       switch (pages.get(shown).task()) {
         case Task.Read _ -> {}
         case Task.Turn turn -> add(lines, turn, visit, phase);
-        case Task.Question question -> add(lines, question, visit, phase);
+        case Task.Question question -> add(lines, question, visit, phase, progress);
       }
     }
     return lines;
@@ -78,7 +89,8 @@ public record LessonSpeech(Lesson lesson, String language) {
     }
   }
 
-  private void add(List<String> lines, Task.Question question, PageVisit visit, Phase phase) {
+  private void add(
+      List<String> lines, Task.Question question, PageVisit visit, Phase phase, Progress progress) {
     if (phase == Phase.ASKING) {
       lines.add(text(question.text()));
       for (int option = 0; option < question.options().size(); option++) {
@@ -86,7 +98,7 @@ public record LessonSpeech(Lesson lesson, String language) {
         lines.add(
             question.form() == Form.CHOICE ? say("option", (char) ('A' + option), text) : text);
       }
-      if (isFirst(question)) {
+      if (progress.isReview() || isFirst(question)) {
         lines.add(say("answer." + question.form().name().toLowerCase(Locale.ROOT)));
       }
     }

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.grade.Score;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// The words for a [Score], shared by the summary page and the screen reader.
 public record ScoreText(Score score) {
@@ -26,7 +27,9 @@ public record ScoreText(Score score) {
   }
 
   public String headline() {
-    return headline(score.points(), score.total());
+    return score.isReview()
+        ? SCORE.get("reviewed", points(score.points(), score.total()))
+        : headline(score.points(), score.total());
   }
 
   /// Explains why a step that was not wrong earned no point; empty if there was no such step.
@@ -36,13 +39,14 @@ public record ScoreText(Score score) {
 
   /// Returns the headline, the pages to revise and the note, as far as they apply.
   public List<String> spoken() {
-    if (score.isFull()) {
-      return List.of(headline());
-    }
-    var pages = score.missedPages();
-    var revise =
-        SCORE.get(
-            "revise", pages.size(), pages.stream().map(String::valueOf).collect(joining(", ")));
-    return score.hasSkips() ? List.of(headline(), revise, skipNote()) : List.of(headline(), revise);
+    var pages = pagesToRevise();
+    var numbers = pages.stream().map(String::valueOf).collect(joining(", "));
+    var revise = pages.isEmpty() ? "" : SCORE.get("revise", pages.size(), numbers);
+    return Stream.of(headline(), revise, skipNote()).filter(line -> !line.isEmpty()).toList();
+  }
+
+  /// Returns the missed pages, or none after a review, whose pages show no numbers.
+  public List<Integer> pagesToRevise() {
+    return score.isReview() ? List.of() : score.missedPages();
   }
 }

@@ -1,8 +1,11 @@
 package hearsay.ui.model.lesson;
 
+import static java.util.stream.Collectors.joining;
+
 import hearsay.journal.event.Step;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.Page.Task.Turn;
@@ -13,9 +16,14 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /// Queries about the displayed lesson page.
 public record ShownPage(View view) {
+  /// A `BreakIterator` would miss a sentence that begins with a name such as n1.
+  private static final Pattern SENTENCE_END = Pattern.compile("(?<=[.?!])\\s+");
+
   /// The unanswered question on this page, if any.
   Optional<Question> question() {
     return view instanceof View.Playing(var playing, var progress)
@@ -36,10 +44,33 @@ public record ShownPage(View view) {
   public Optional<Lesson.Figure> figure() {
     if (view instanceof View.Playing(var lesson, var progress)
         && lesson.figure() == Lesson.Figure.SPACE_TIME
-        && lesson.pages().get(progress.visits().size() - 1).task() instanceof Turn) {
+        && lesson.pages().get(progress.furthestPage()).task() instanceof Turn) {
       return Optional.of(Lesson.Figure.GRAPH);
     }
     return lesson().map(Lesson::figure);
+  }
+
+  /// Returns what the pages say that a review has passed over on its way to this page, one text for
+  /// each. Their questions are left out, because nobody is to answer them.
+  public List<String> earlierWords(String language) {
+    if (!(view instanceof View.Playing(var lesson, var progress))
+        || progress.shownPage() == lesson.pages().size()) {
+      return List.of();
+    }
+    int shown = progress.shownPage();
+    return lesson.pages().subList(progress.askedBefore(shown) + 1, shown).stream()
+        .map(page -> statements(page, language))
+        .filter(words -> !words.isEmpty())
+        .toList();
+  }
+
+  private static String statements(Page page, String language) {
+    var question = page.task() instanceof Question it ? it.text().in(language) : "";
+    return Stream.of(page.text().in(language), question)
+        .flatMap(SENTENCE_END::splitAsStream)
+        .filter(sentence -> !sentence.strip().endsWith("?"))
+        .collect(joining(" "))
+        .strip();
   }
 
   /// The number of options of the [#question]; 0 if there are none.
@@ -51,7 +82,7 @@ public record ShownPage(View view) {
   public boolean awaitsAnswer() {
     return view instanceof View.Playing(var lesson, var progress)
         && (progress.phase() == Phase.ASKING || progress.phase() == Phase.ENTERING)
-        && lesson.pages().get(progress.visits().size() - 1).task() instanceof Question;
+        && lesson.pages().get(progress.furthestPage()).task() instanceof Question;
   }
 
   /// The number of choices of a question whose page is still being set up; otherwise 0.
@@ -60,7 +91,7 @@ public record ShownPage(View view) {
         switch (view) {
           case View.Starting(var lesson) -> lesson.pages().getFirst().task();
           case View.Playing(var lesson, var progress) when progress.phase() == Phase.ENTERING ->
-              lesson.pages().get(progress.visits().size() - 1).task();
+              lesson.pages().get(progress.furthestPage()).task();
           case View.Playing _, View.Closed _, View.Choice _ -> null;
         };
     return task instanceof Question question ? question.options().size() : 0;
@@ -75,14 +106,14 @@ public record ShownPage(View view) {
   public boolean hidesStatus() {
     return view instanceof View.Playing(var lesson, var progress)
         && progress.hasTaskLeft(lesson)
-        && lesson.pages().get(progress.visits().size() - 1).hidesStatus();
+        && lesson.pages().get(progress.furthestPage()).hidesStatus();
   }
 
   /// Returns the labels of the space–time diagram, if the lesson chooses them. They follow the
   /// furthest page, as the diagram does, so that going back cannot give an answer away.
   public Optional<EventLabels> labels() {
     if (view instanceof View.Playing(var lesson, var progress) && lesson.hasLabels()) {
-      var page = lesson.pages().get(progress.visits().size() - 1);
+      var page = lesson.pages().get(progress.furthestPage());
       return Optional.of(awaitsAnswer() ? page.labels() : page.revealedLabels());
     }
     return Optional.empty();

@@ -50,6 +50,35 @@ class LessonSpeechTest {
   }
 
   @Test
+  void reviewStatesTheFactsOfThePagesThatItPassesOver() {
+    var text =
+        """
+        format: 1
+        id: a
+        title: A
+        minutes: 1
+        idea: One.
+        steps:
+          - {say: "Asked before?", ask: {form: number, answer: total, reveal: {say: Yes.}}}
+          - {say: Read this.}
+          - say: "n1 has 2.5 likes. n2 has how many? Think."
+            ask: {form: number, text: "One more. And now?", answer: total, reveal: {say: Secret.}}
+          - {say: "Asked now?", ask: {form: number, answer: total, reveal: {say: Secret.}}}
+          - {say: Later.}
+        """;
+    var lesson = LessonFile.read(text, "a.yaml", 0).lesson().orElseThrow();
+    var visits = Progress.reviewOf(List.of(4)).visits();
+    var speech = new LessonSpeech(lesson, "en");
+
+    assertThat(speech.lines(new Progress(3, Phase.ASKING, visits, false, false, List.of(1, 4))))
+        .containsExactly(
+            Wording.SPEECH.text("review.question", 2, 2),
+            Wording.SPEECH.text("earlier", "Read this. n1 has 2.5 likes. Think. One more."),
+            "Asked now?",
+            Wording.SPEECH.text("answer.number"));
+  }
+
+  @Test
   @Tag("long")
   void everyBuiltInLessonHasRevisionMaterial() {
     for (var id : LessonLibrary.open().ids()) {
