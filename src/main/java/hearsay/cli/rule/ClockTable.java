@@ -108,8 +108,8 @@ final class ClockTable {
     return Ending.shown(row.state().node());
   }
 
-  private static List<String> detail(Row row) {
-    return row.state().description().lines();
+  private List<String> detail(Row row) {
+    return row.state().detail(run.nodes());
   }
 
   /// Unlike the table, JSON gives each delivery from a buffer a state of its own.

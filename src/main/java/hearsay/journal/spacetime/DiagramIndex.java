@@ -2,6 +2,7 @@ package hearsay.journal.spacetime;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -83,6 +84,7 @@ public final class DiagramIndex {
   private boolean hasQuorums;
   private boolean hasOperations;
   private boolean usesClocks;
+  private boolean isPnCounter;
   private long updateSteps;
   private long allSteps;
   private long classifiedAt = -1;
@@ -124,6 +126,7 @@ public final class DiagramIndex {
 
   private void readRule(ClusterSnapshot cluster) {
     hasOperations = cluster.broadcasts().isPresent();
+    isPnCounter = cluster.rule() == Rule.PN && !cluster.isTraced();
     usesClocks = cluster.rule().usesClocks() && !cluster.rule().isCustom();
   }
 
@@ -157,6 +160,10 @@ public final class DiagramIndex {
   /// Whether the nodes broadcast operations instead of states.
   boolean hasOperations() {
     return hasOperations;
+  }
+
+  boolean isPnCounter() {
+    return isPnCounter;
   }
 
   /// Whether the rule is known to decide by timestamps. A rule file may read them, but need not.

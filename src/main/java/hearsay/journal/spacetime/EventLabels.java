@@ -9,7 +9,8 @@ public enum EventLabels {
   VECTOR,
   /// How many updates the node has applied from each node. An arrow shows its message's vector.
   VERSION,
-  /// The rows of the node's card, such as entries, siblings, dots or the buffer.
+  /// The rows of the node's card, such as entries, siblings, dots or the buffer. A PN-counter's
+  /// entries form a vector, which a manual message shows too.
   DETAIL,
   /// An empty box for a student's answer, large enough for a vector.
   BOXES;

@@ -2,9 +2,12 @@ package hearsay.journal.spacetime;
 
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.Knowledge;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.UpdateCounts;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
@@ -55,6 +58,16 @@ public final class EventStates {
     var cluster = after(arrow.sentPosition());
     return Optional.ofNullable(cluster.flights().get(arrow.key().original()))
         .flatMap(flight -> new Knowledge(cluster).version(flight.link().from(), flight.message()));
+  }
+
+  /// Returns the entries of a PN-counter that a message carries, if it has any and they fit a
+  /// vector.
+  Optional<String> entries(Arrow arrow, List<String> nodes) {
+    var cluster = after(arrow.sentPosition());
+    return Optional.ofNullable(cluster.flights().get(arrow.key().original()))
+        .map(InFlightMessage::message)
+        .filter(message -> PnOperations.carried(message).size() > 0)
+        .flatMap(message -> EntryVector.of(cluster, nodes, replicas -> replicas.entries(message)));
   }
 
   private ClusterSnapshot after(long position) {

@@ -30,7 +30,7 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
           time(event).map(it -> it.vectorText(index.lifetimes().nodes())).stream().toList();
       case VERSION ->
           List.of(state(event).flatMap(EventState::version).map(this::text).orElse(UNKNOWN));
-      case DETAIL -> description(event).map(Description::lines).orElse(List.of());
+      case DETAIL -> state(event).map(it -> it.detail(index.lifetimes().nodes())).orElse(List.of());
     };
   }
 
@@ -52,11 +52,22 @@ public record LabelText(DiagramIndex index, FrameFilter filter, EventLabels kind
         : mark.text();
   }
 
-  /// Returns the vector that a message carries if the labels are versions, or an empty string.
+  /// Returns the vector that a message carries if the labels are versions, or the entries of a
+  /// manual message if they are details. Otherwise it returns an empty string.
   public String carried(Arrow arrow) {
+    if (kind == EventLabels.DETAIL && arrow.isManual()) {
+      return index.states().entries(arrow, index.lifetimes().nodes()).orElse("");
+    }
     return kind == EventLabels.VERSION
         ? index.states().version(arrow).map(this::text).orElse("")
         : "";
+  }
+
+  /// Whether the labels have one place for each node.
+  public boolean hasVectors() {
+    return kind == EventLabels.VECTOR
+        || kind == EventLabels.VERSION
+        || (kind == EventLabels.DETAIL && index.isPnCounter());
   }
 
   /// Warns that the labels look like the vectors on the cards but differ; empty if they do not.

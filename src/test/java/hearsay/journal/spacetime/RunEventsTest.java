@@ -79,6 +79,25 @@ class RunEventsTest {
   }
 
   @Test
+  void detailsShowTheEntriesOfEventsAndMessagesAsVectors() throws Exception {
+    var story = "nodes 3; n1+4 n1>m1 m1>n2 n2+7 n2-1>m2 m2>n3";
+    var journal = Stories.record(Rule.PN, story).journal();
+
+    assertThat(Labels.ofEvents(journal, EventLabels.DETAIL))
+        .containsExactly(
+            "(4, 0, 0)", "(4, 0, 0)", "(4, 0, 0)", "(4, 7, 0)", "(4, 7−1, 0)", "(0, 7−1, 0)");
+    assertThat(Labels.ofArrows(journal, EventLabels.DETAIL))
+        .containsExactly("m1 (4, 0, 0)", "m2 (0, 7−1, 0)");
+  }
+
+  @Test
+  void detailsNameTheEntriesOnceANodeHasTwo() throws Exception {
+    var journal = Stories.record(Rule.PN, "n1+4 n1>n2 n1:restart n1+2 n1>n2").journal();
+
+    assertThat(Labels.ofEvents(journal, EventLabels.DETAIL)).endsWith("n1:4 n1′:2");
+  }
+
+  @Test
   void aWriteHasTheSameTimestampBeforeAndAfterItGetsARival() throws Exception {
     var journal = Stories.record(Rule.LWW, "n1+milk@20 n2+eggs@10 n2>n1 n1>n2").journal();
 

@@ -325,13 +325,12 @@ public final class DiagramLayout {
     if (labelling.hasClocks() && !index.waits().isEmpty() && !labelling.isBlank()) {
       remarks.add(TEXTS.get("labels.buffer"));
     }
-    var caveat = new LabelText(index, request.filter(), labelling.kind()).caveat();
+    var texts = new LabelText(index, request.filter(), labelling.kind());
+    var caveat = texts.caveat();
     if (!caveat.isEmpty()) {
       remarks.add(caveat);
     }
-    var hasVectors =
-        labelling.kind() == EventLabels.VECTOR || labelling.kind() == EventLabels.VERSION;
-    if (hasVectors && !nodes.equals(lanes.nodes())) {
+    if (texts.hasVectors() && !nodes.equals(lanes.nodes())) {
       var titles = nodes.stream().map(index::title).toList();
       remarks.add(TEXTS.get("labels.order", Timestamp.text(titles)));
     }
