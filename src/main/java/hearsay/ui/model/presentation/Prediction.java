@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// A story's question, and what a student has picked among its choices.
 ///
 /// @param pick the index of a choice
-/// @param isFixed whether a later press of the scene has been shown, which may have answered it
+/// @param isFixed whether the pick can no longer be changed
 public record Prediction(Press.Question question, OptionalInt pick, boolean isFixed) {
 
   /// Why a choice is right or wrong.

@@ -17,8 +17,9 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import org.jspecify.annotations.Nullable;
 
 /// What a student has picked among the choices of a story's questions. As on a story's web page, a
-/// pick can be changed until a later press of its scene has been shown. It is no step, and lasts
-/// only while the story is open. Application thread only.
+/// pick is fixed once a later press of its scene is shown, and a question that is passed without a
+/// pick stays open. A pick is no step, and lasts only while the story is open. Application thread
+/// only.
 public final class Picks {
   private record Asked(int scene, Press press) {}
 
@@ -63,19 +64,20 @@ public final class Picks {
     if (answer != null && !answer.isFixed && choice < openChoices()) {
       var picked = OptionalInt.of(choice);
       answer.pick = picked;
-      shown.set(shown.get().map(it -> new Prediction(it.question(), picked, false)));
+      fixPassed();
+      boolean isFixed = answer.isFixed;
+      shown.set(shown.get().map(it -> new Prediction(it.question(), picked, isFixed)));
     }
   }
 
-  /// Whether *Next* would now close a question in which nothing has been picked.
+  /// Whether *Next* would now pass a question in which nothing has been picked.
   public boolean isAwaited() {
-    fixPassed();
     return run.script()
         .outline()
         .press()
         .filter(Picks::asks)
         .map(this::answerTo)
-        .filter(it -> it.pick.isEmpty() && !it.isFixed)
+        .filter(it -> it.pick.isEmpty())
         .isPresent();
   }
 
@@ -101,7 +103,8 @@ public final class Picks {
     pressesSoFar().reversed().stream()
         .skip(1)
         .filter(Picks::asks)
-        .forEach(it -> answerTo(it).isFixed = true);
+        .map(this::answerTo)
+        .forEach(it -> it.isFixed = it.pick.isPresent());
   }
 
   private List<Press> pressesSoFar() {

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.story.Cue;
 import hearsay.ui.model.presentation.Prediction;
 import hearsay.ui.model.presentation.Prediction.Explanation;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// A student's picks among the choices of a story's questions.
 class PicksTest {
@@ -72,16 +75,30 @@ class PicksTest {
         .containsSubsequence(QUESTION.text("pick.wrong"), "Nothing is undone.", "One is lost.");
   }
 
-  @Test
-  void aPickCanBeChangedUntilALaterPressHasBeenShown() {
-    pick(0);
-    user.back();
+  @ParameterizedTest
+  @MethodSource("hearsay.ui.model.steps.PickCase#all")
+  void aPickCountsAsOnThePage(PickCase expected) {
+    user.open(PickCase.STORY);
     user.next();
+
+    for (var move : expected.eachMove()) {
+      switch (move) {
+        case ">" -> user.next();
+        case "<" -> user.back();
+        case "1", "2" -> user.act(it -> it.steps().goToScene(Integer.parseInt(move) - 1));
+        default -> pick(move.charAt(0) - 'a');
+      }
+    }
+
+    var letter = shown().pick().stream().mapToObj(Cue.Choice::letter).findAny().orElse("");
+    assertThat(new PickCase(expected.moves(), letter, shown().isFixed())).isEqualTo(expected);
+  }
+
+  @Test
+  void aFixedPickSaysSoAndIsJudged() {
     pick(1);
     user.next();
-    pick(2);
     user.back();
-    pick(0);
 
     assertThat(shown().prompt()).isEqualTo(QUESTION.text("pick.fixed"));
     user.next();
