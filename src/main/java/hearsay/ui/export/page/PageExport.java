@@ -79,6 +79,7 @@ public final class PageExport {
           "pick",
           "pick.keys",
           "pick.again",
+          "pick.setup",
           "pick.fixed",
           "pick.yours",
           "pick.right",
@@ -91,8 +92,14 @@ public final class PageExport {
           "score.surprise",
           "score.retry",
           "score.clear",
+          "score.clear.ask",
+          "score.clear.yes",
+          "score.clear.no",
           "score.missed",
-          "score.skipped");
+          "score.skipped",
+          "resume",
+          "resume.score",
+          "unsaved");
   private static final List<String> SCRIPTS =
       List.of(
           "data",
@@ -103,7 +110,10 @@ public final class PageExport {
           "graph",
           "charts",
           "board",
+          "storage",
+          "anchors",
           "answers",
+          "place",
           "quiz",
           "score",
           "words",

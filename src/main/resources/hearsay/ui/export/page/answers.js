@@ -1,70 +1,111 @@
-// The reader's answers. A pick lasts for one visit, so that each visit asks the questions again.
-// The tab's history keeps a visit over a reload. The results, from which the score is made, stay in
-// the browser's storage.
-const questionOf = press => press.scene.questions[press.question];
+// The reader's answers. A pick is fixed once a later press of its scene is shown, as in the
+// window's Picks, or once the score is. It stays so for one visit, and the next visit asks again.
+//
+// A question's `record` is what the storage has about it. Each field may be missing:
+//   open    the pick that can still be changed
+//   isSeen  whether the reader may have seen the answer
+//   first   the pick that was made before that, which is the prediction
+//   last    the latest fixed pick
+//   path    the page that wrote it
 const questions = presses
   .filter(it => it.kind === 'ask' && questionOf(it))
-  .map(ask => Object.assign(questionOf(ask), { ask, key: keyOf(ask) }));
+  .map(ask => Object.assign(questionOf(ask), { ask, anchor: anchorOf(ask), record: {} }));
+for (const question of questions) question.key = keyOf(question.anchor);
 
-for (const question of questions) question.answer = history.state?.answers?.[question.key] ?? {};
+const questionsAt = anchors =>
+  attempt(() => anchors.map(pressAt).filter(Boolean).map(questionOf).filter(Boolean)) ?? [];
 
-// The questions that the reader is trying again. Back and Next then stop only at their presses.
-let retried = questions.filter(it => history.state?.retried?.includes(it.key));
-const isRetried = press => retried.includes(questionOf(press));
+// The questions whose pick has been fixed during this visit.
+const locked = new Set(questionsAt(history.state?.locked));
 
-const visit = () => ({
-  answers: Object.fromEntries(questions.map(it => [it.key, it.answer])),
-  retried: retried.map(it => it.key),
-});
+// Earlier releases put the number of the press into the key, and wrote only after the answer.
+function releasedEntry([title, index, words, choices], value) {
+  const twins = pressesWith(askedContent(words, choices)).filter(it => it.scene.title === title);
+  const ask = twins.length === 1 ? twins[0] : twins.find(it => it.index === index);
+  return { ask, record: { ...value, isSeen: true } };
+}
 
-// Pages share their storage, so a key has all that tells one question from another.
-function keyOf(ask) {
-  const choices = questionOf(ask).choices.map(it => [it.text, it.isRight]);
-  return 'hearsay ' + JSON.stringify([data.title, ask.scene.title, ask.index, ask.words, choices]);
+// Returns the answers that are stored under the lecture's title, also those to questions that it
+// no longer has.
+const answerEntries = () =>
+  lectureKeys()
+    .filter(key => key !== PLACE_KEY)
+    .map(key => {
+      const [parts, value] = [partsOf(key), stored(key)];
+      const { ask, record } =
+        parts.length > 1 ? releasedEntry(parts, value) : { ask: pressAt(parts[0]), record: value };
+      return { key, question: ask && questionOf(ask), record: record ?? {} };
+    });
+
+function readAnswers() {
+  const entries = answerEntries();
+  for (const question of questions) {
+    const own = entries.filter(it => it.question === question);
+    const { key, record = {} } = own.find(it => it.key === question.key) ?? own[0] ?? {};
+    // Another tab has fixed the pick.
+    if (question.record.open !== undefined && record.open === undefined) locked.add(question);
+    if (record.last === undefined) locked.delete(question);
+    Object.assign(question, { storedKey: key, record });
+  }
+}
+
+// The record moves to the question's present anchor, which follows the lecture from edit to edit.
+function writeAnswer(question, changes) {
+  const { key, storedKey = key } = question;
+  question.record = { path: location.pathname, ...question.record, ...changes };
+  if (store(key, question.record) && storedKey !== key) discard(storedKey);
+  question.storedKey = key;
 }
 
 // The index of the picked choice, if any, and whether the pick is fixed.
-const answerTo = question => question.answer;
-const pickedIn = question => question.choices[question.answer.pick];
-
-function withStorage(use) {
-  try {
-    return use(localStorage);
-  } catch {
-    return null; // The storage may be forbidden or full. The results then last for this visit.
-  }
-}
-
-// Null until the reader may have seen the answer. Then `first` is the pick that was made before
-// that, and `last` is the latest fixed pick. Either may be missing.
-const resultOf = question =>
-  (question.result ??= withStorage(it => JSON.parse(it.getItem(question.key))));
+const answerTo = question =>
+  locked.has(question)
+    ? { pick: question.record.last, isFixed: true }
+    : { pick: question.record.open };
+const pickedIn = question => question.choices[answerTo(question).pick];
+const isUnsaved = question => question.key in unsaved;
 
 // A question without a pick stays open, but a later pick is no longer a prediction.
 function settle(question) {
-  const { pick, isFixed } = question.answer;
-  if (isFixed) return;
-  const earlier = resultOf(question) ?? { first: pick };
-  question.answer.isFixed = pick !== undefined;
-  question.result = { first: earlier.first, last: pick ?? earlier.last };
-  withStorage(it => it.setItem(question.key, JSON.stringify(question.result)));
+  const { open, isSeen, first, last } = question.record;
+  if (locked.has(question) || (isSeen && open === undefined)) return;
+  if (open !== undefined) locked.add(question);
+  writeAnswer(question, {
+    open: undefined,
+    isSeen: true,
+    first: isSeen ? first : open,
+    last: open ?? last,
+  });
 }
 
 // Any later press of its scene may show the answer to a question.
-const settleBefore = press =>
+function settleBefore(press) {
+  readAnswers();
   questions
-    .filter(it => it.ask.index < press.index && (it.ask.scene === press.scene || pickedIn(it)))
+    .filter(({ ask }) => ask.scene === press.scene && ask.index < press.index)
     .forEach(settle);
+}
 
-// The score and the printed pages tell whether a pick is right.
-const fixPicks = () => questions.filter(pickedIn).forEach(settle);
+// The score tells whether a pick is right.
+function fixPicks() {
+  readAnswers();
+  questions.filter(pickedIn).forEach(settle);
+}
 
-const reopen = question => (question.answer = {});
+function setPick(press, open) {
+  readAnswers();
+  if (!locked.has(questionOf(press))) writeAnswer(questionOf(press), { open });
+  settleBefore(press);
+}
+
+// The answers of this page and its copies, but not those of another lecture with the same title.
+function ownAnswers() {
+  const entries = answerEntries();
+  const paths = entries.filter(it => it.question).map(it => it.record.path);
+  return entries.filter(it => [undefined, location.pathname, ...paths].includes(it.record.path));
+}
 
 function clearAnswers() {
-  for (const question of questions) {
-    reopen(question);
-    question.result = null;
-    withStorage(it => it.removeItem(question.key));
-  }
+  ownAnswers().forEach(it => discard(it.key));
+  readAnswers();
 }

@@ -1,4 +1,4 @@
-// The keyboard.
+// The keyboard, and double taps.
 const blank = () => document.body.classList.add('blank');
 const toggleFullScreen = () =>
   document.fullscreenElement
@@ -21,11 +21,40 @@ const KEYS = {
   ...(data.isStory && { r: replay }),
 };
 
+// A digit names a place among the choices, unless they have numbers of their own. It then names
+// the choice whose only number it is, if there is just one.
+function choiceOfDigit(digit, { choices }) {
+  const numbers = choices.map(it => it.text.match(/[-−]?\p{Nd}+/gu)?.join());
+  if (!numbers.some(Boolean)) return digit - 1;
+  return numbers.indexOf(digit) === numbers.lastIndexOf(digit) ? numbers.indexOf(digit) : -1;
+}
+
 // Until its answer is shown, a question takes the keys of all five choices, even if it has fewer or
 // the pick is fixed. So a slip of the finger does not blank the screen or change its colours.
 function actionOf(key) {
-  const choice = Math.max([...'abcde'].indexOf(key), [...'12345'].indexOf(key));
-  return choice >= 0 && isAsking() ? () => pick(choice) : KEYS[key];
+  if (!isAsking() || !/^[a-e\d]$/.test(key)) return KEYS[key];
+  return () => pick(/\d/.test(key) ? choiceOfDigit(key, questionOf(press)) : 'abcde'.indexOf(key));
+}
+
+// How far each key scrolls, as a share of the height in view.
+const SCROLLS = {
+  ArrowDown: 0.15,
+  ArrowUp: -0.15,
+  PageDown: 0.85,
+  ' ': 0.85,
+  PageUp: -0.85,
+  End: 1000,
+  Home: -1000,
+};
+
+// Scrolls the score, or long words or a long board that have the focus, and returns whether it
+// moved. At the edge, a key has its usual meaning.
+function scrollByKey({ key, target }) {
+  const pane = isEndShown ? score : target.closest('#message, #board');
+  if (!pane || !SCROLLS[key] || (!isEndShown && !key.startsWith('Arrow'))) return false;
+  const before = pane.scrollTop;
+  pane.scrollTop += SCROLLS[key] * pane.clientHeight;
+  return pane.scrollTop !== before;
 }
 
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up.
@@ -46,11 +75,30 @@ function onKey(event) {
   if (event.ctrlKey || event.altKey || event.metaKey || (!isBlank && (!action || isOwnKey(event))))
     return;
   event.preventDefault();
+  if (!isBlank && scrollByKey(event)) return;
   if (event.repeat) return; // a key that is held too long must not give an answer away
   if (isBlank) document.body.classList.remove('blank');
   else action();
 }
 
+// The most milliseconds and pixels between the two halves of a double tap or click.
+const DOUBLE_TAP = { millis: 500, pixels: 24 };
+let lastTap;
+
+// The second half must not skip or answer a question that the first has only just brought up.
+function onTap(event) {
+  const isSecond =
+    event.detail > 0 &&
+    event.timeStamp - lastTap?.timeStamp < DOUBLE_TAP.millis &&
+    Math.hypot(event.x - lastTap.x, event.y - lastTap.y) < DOUBLE_TAP.pixels;
+  const isAsked = isEndShown
+    ? byId('clearing')
+    : press.kind === 'ask' && canPick() && !pickedIn(questionOf(press));
+  if (isSecond && isAsked && event.target !== byId('back')) event.stopPropagation();
+  else lastTap = event;
+}
+
+addEventListener('click', onTap, true);
 addEventListener('keydown', onKey);
 addEventListener('keyup', () => (isBrowsing = false));
 addEventListener(

@@ -18,7 +18,7 @@ const LONG_PRESS = 1500;
 
 const isLong = it => data.isStory && it.hasSteps && it.quiet - it.from >= LONG_PRESS;
 const following = () =>
-  retried.length ? presses.slice(press.index + 1).find(isRetried) : presses[press.index + 1];
+  retried.length ? presses.slice(press.index + 1).find(retriedAt) : presses[press.index + 1];
 
 function keyHint() {
   const letters = canPick() && filled(say['pick.keys'], questionOf(press).choices.at(-1).letter);
@@ -31,6 +31,7 @@ function show() {
   byId('view').hidden = !press.scene.canSwitch || press.stage === 'inside';
   if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
   score.hidden = !isEndShown;
+  byId('resume').hidden = !offered?.press.index || press.index > 0 || isEndShown;
   message.inert = isEndShown;
   byId('main').inert = byId('legend').inert = isEndShown && questions.length > 0;
   drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
@@ -68,6 +69,7 @@ function describePress() {
     ...[...message.querySelectorAll('p:not(#hint)')].map(line => line.textContent.trim()),
     ...spokenChoices(press),
     isNewBoard && boardText(press),
+    !byId('resume').hidden && byId('resume').textContent,
   ]);
 }
 
@@ -87,12 +89,42 @@ function jump(moment, next = null) {
   });
 }
 
-function setAddress(fragment) {
-  try {
-    history.replaceState(visit(), '', location.href.split('#')[0] + '#' + fragment);
-  } catch {
-    // A sandboxed frame may not change its address, and Safari limits how often any page does.
-  }
+// A sandboxed frame may not change its address, and Safari limits how often any page does.
+function setAddress(fragment, place = history.state?.place) {
+  const visit = { place, unsaved, locked: [...locked].map(it => it.anchor) };
+  attempt(() => history.replaceState(visit, '', location.href.split('#')[0] + fragment));
+}
+
+// Whether the reader has moved. Merely opening the page does not replace the last visit's place.
+let hasMoved = false;
+
+function keepPlace(target, fragment) {
+  const place = data.isStory ? placeOf(target, isEndShown) : null;
+  if (place && target.index > 0 && (hasMoved || !offered)) store(PLACE_KEY, place);
+  setAddress(fragment, place);
+}
+
+function goToPlace(place) {
+  retried = place.retried;
+  if (place.isEnd) goToEnd();
+  else goTo(place.press.index);
+}
+
+// The picks on the way to the place are shown again.
+function resume() {
+  const place = offered;
+  offered = undefined;
+  questions
+    .filter(it => it.ask.index < place.press.index && it.record.open === undefined)
+    .forEach(it => locked.add(it));
+  goToPlace(place);
+}
+
+function showChangesOfOtherTabs() {
+  readAnswers();
+  if (!stored(PLACE_KEY)) offered = undefined;
+  if (isEndShown) fillEnd();
+  show();
 }
 
 const playPress = target =>
@@ -106,9 +138,9 @@ function goTo(index, isPlayed = false) {
   const target = presses[Math.min(presses.length - 1, Math.max(0, index))];
   scene = target.scene;
   isEndShown = false;
-  if (!isRetried(target)) retried = [];
+  if (!retriedAt(target)) retried = [];
   settleBefore(target);
-  setAddress('step=' + target.index);
+  keepPlace(target, '#step=' + target.index);
   if (
     !isPlayed ||
     target.index !== index ||
@@ -124,7 +156,7 @@ const replay = () => !isEndShown && press.hasSteps && playPress(press);
 
 function stopAt(moment) {
   jump(moment);
-  setAddress(clockText(time));
+  setAddress('#' + clockText(time));
 }
 
 function goToEnd() {
@@ -133,7 +165,7 @@ function goToEnd() {
   fixPicks();
   fillEnd();
   isEndShown = true;
-  setAddress(questions.length ? 'score' : 'end');
+  keepPlace(presses.at(-1), questions.length ? '#score' : '#end');
   jump(presses.at(-1).time);
   score.scrollTop = 0;
 }
@@ -142,9 +174,9 @@ const isAsking = () => !isEndShown && questionOf(press) && !press.isRevealed;
 const canPick = () => isAsking() && !answerTo(questionOf(press)).isFixed;
 
 function pick(index) {
-  if (!canPick() || index >= questionOf(press).choices.length) return;
-  answerTo(questionOf(press)).pick = index;
-  setAddress('step=' + press.index);
+  if (!canPick() || !questionOf(press).choices[index]) return;
+  setPick(press, index);
+  keepPlace(press, '#step=' + press.index);
   show();
 }
 
@@ -157,7 +189,7 @@ function next() {
 
 function back() {
   if (!retried.length) return goTo(isEndShown ? press.index : press.index - 1);
-  const previous = presses.slice(0, press.index).findLast(isRetried);
+  const previous = presses.slice(0, press.index).findLast(retriedAt);
   if (previous) goTo(previous.index);
   else goToEnd();
 }
@@ -170,7 +202,22 @@ const play = () =>
         speed: 1,
         then: () => stopAt(scene.end),
       });
-const toggleTheme = () => document.documentElement.classList.toggle('dark');
+
+// The reader's choice holds for all lectures. Choosing the system's colours follows it again.
+const THEME_KEY = 'hearsay dark';
+const darkMode = matchMedia('(prefers-color-scheme: dark)');
+let isDark = stored(THEME_KEY);
+const showTheme = () =>
+  document.documentElement.classList.toggle('dark', isDark ?? darkMode.matches);
+
+function toggleTheme() {
+  const wantsDark = !document.documentElement.matches('.dark');
+  isDark = wantsDark === darkMode.matches ? null : wantsDark;
+  if (isDark === null) discard(THEME_KEY);
+  else store(THEME_KEY, isDark);
+  setAddress(location.hash);
+  showTheme();
+}
 
 // Chooses what the printer gets. Unless the reader asks for the handout, it gets slides.
 function setPaper(form) {
@@ -184,8 +231,10 @@ function printAs(form) {
 }
 
 // The address names a press, as in #step=7, the end or the score, or a time of a recording, as in
-// #12.5 or #0:12.5.
+// #12.5 or #0:12.5. After a reload, the history knows better, because the lecture may have changed.
 function followAddress() {
+  const place = locate(history.state?.place);
+  if (place) return goToPlace(place);
   const step = /^#step=(\d+)$/.exec(location.hash);
   if (step) return goTo(Number(step[1]));
   if (/^#(score|end)$/.test(location.hash) && data.isStory) return goToEnd();
@@ -221,6 +270,11 @@ for (const [id, key] of [
 ])
   byId(id).setAttribute('aria-label', (byId(id).title = say[key]));
 byId('keys').hidden = !data.isStory;
+if (offered)
+  byId('resume').textContent =
+    offered.isEnd && questions.length
+      ? say['resume.score']
+      : filled(say.resume, offered.press.index, presses.length - 1);
 for (const home of onwardLinks('a[rel~="home"]'))
   byId('title').before(Object.assign(home, { id: 'home', textContent: 'Hearsay' }));
 Object.assign(byId('moment'), {
@@ -253,6 +307,7 @@ for (const [id, action] of Object.entries({
   next,
   play,
   replay,
+  resume,
   theme: toggleTheme,
   print: () => printAs('slides'),
   'print-handout': () => printAs('handout'),
@@ -263,15 +318,12 @@ byId('choices').onclick = ({ target }) =>
 // After a click, Space must not repeat that button.
 slide.onclick = event => event.detail && event.target.closest('button')?.blur();
 
-const darkMode = matchMedia('(prefers-color-scheme: dark)');
-darkMode.onchange = () =>
-  matchMedia('screen').matches &&
-  isNew(darkMode, darkMode.matches) &&
-  document.documentElement.classList.toggle('dark', darkMode.matches);
-darkMode.onchange();
+darkMode.onchange = () => matchMedia('screen').matches && showTheme();
+showTheme();
+addEventListener('storage', showChangesOfOtherTabs);
+addEventListener('pageshow', event => event.persisted && showChangesOfOtherTabs());
 addEventListener('hashchange', followAddress);
 addEventListener('beforeprint', () => {
-  fixPicks();
   if (!document.documentElement.matches('.prints-handout'))
     byId('slides').replaceChildren(...paperSlides(stageOf));
   show();
@@ -284,4 +336,7 @@ addEventListener('afterprint', () => {
 for (const type of ['click', 'keydown']) addEventListener(type, () => setPaper('slides'), true);
 addEventListener('resize', show);
 setPaper('slides');
+readAnswers();
+for (const it of questions) if (it.storedKey && it.storedKey !== it.key) writeAnswer(it, {});
 followAddress();
+hasMoved = true;

@@ -24,9 +24,13 @@ function explanation(choice, isPicked) {
 const EXPLANATION_WIDTH = 20;
 const BUTTON_MARGIN = 3.4;
 
-function hintFor(question, isFixed) {
+function hintFor(press, isFixed) {
+  const question = questionOf(press);
+  const place = retried.indexOf(retriedAt(press)) + 1;
+  if (!question) return place ? filled(say['pick.setup'], place, retried.length) : '';
+  if (press.kind !== 'ask') return '';
   if (isFixed) return say['pick.fixed'];
-  const place = retried.indexOf(question) + 1;
+  if (isUnsaved(question)) return say.unsaved;
   return place ? filled(say['pick.again'], place, retried.length) : say.pick;
 }
 
@@ -36,9 +40,9 @@ function fillChoices(press, { pick, isFixed = false }) {
   const question = questionOf(press);
   const list = byId('choices');
   list.hidden = !question;
-  byId('hint').textContent = question && press.kind === 'ask' ? hintFor(question, isFixed) : '';
+  byId('hint').textContent = hintFor(press, isFixed);
   // The buttons stay as long as they can, so that they keep the focus.
-  if (isNew(list, question?.key, press.isRevealed, press.isRevealed && pick)) {
+  if (isNew(list, question?.ask.index, press.isRevealed, press.isRevealed && pick)) {
     const choices = question?.choices ?? [];
     const widest = Math.max(0, ...choices.map(it => textEms(it.text))) + BUTTON_MARGIN;
     list.setAttribute('aria-label', question?.text ?? '');
@@ -70,5 +74,6 @@ function spokenChoices(press) {
       it.why,
     ]);
   if (press.kind !== 'ask') return [];
-  return picked ? [filled(say['pick.yours'], lettered(picked))] : question.choices.map(lettered);
+  if (!picked) return question.choices.map(lettered);
+  return [filled(say['pick.yours'], lettered(picked)), isUnsaved(question) && say.unsaved];
 }

@@ -3,17 +3,38 @@ const score = byId('score');
 
 function retry(missed) {
   retried = missed;
-  missed.forEach(reopen);
-  goTo(missed[0].ask.index);
+  missed.forEach(it => locked.delete(it));
+  goTo(retryStart(missed[0]).index);
 }
 
 function startOver() {
   clearAnswers();
+  discard(PLACE_KEY);
+  offered = undefined;
   goTo(0);
 }
 
-const firstChoice = question => question.choices[resultOf(question)?.first];
-const lastChoice = question => question.choices[resultOf(question)?.last];
+function askToClear() {
+  const button = byId('clear');
+  const keep = action('clear-no', say['score.clear.no'], () => {
+    question.replaceWith(button);
+    button.focus();
+  });
+  const question = html(
+    'div',
+    named('clear-text', html('p', say['score.clear.ask'])),
+    keep,
+    action('clear-yes', say['score.clear.yes'], startOver),
+  );
+  Object.assign(question, { id: 'clearing', role: 'alertdialog' });
+  question.setAttribute('aria-labelledby', 'clear-text');
+  button.replaceWith(question);
+  keep.focus();
+  question.scrollIntoView({ block: 'nearest' });
+}
+
+const firstChoice = question => question.choices[question.record.first];
+const lastChoice = question => question.choices[question.record.last];
 const named = (id, element) => Object.assign(element, { id });
 const action = (id, text, onclick) => Object.assign(html('button', text), { id, onclick });
 
@@ -52,14 +73,17 @@ function fillEnd() {
   const parts = [
     named('end', html('p', say.end)),
     ...(questions.length ? totals(missed) : []),
+    questions.some(isUnsaved) && named('unsaved', html('p', say.unsaved)),
     named('ways', html('div', ...ways.filter(Boolean))),
     missed.length > 0 && html('p', say['score.missed']),
     missed.length > 0 && html('ul', ...missed.map(missedItem)),
-    questions.some(resultOf) && action('clear', say['score.clear'], startOver),
+    ownAnswers().length > 0 && action('clear', say['score.clear'], askToClear),
   ];
   score.className = questions.length ? 'scored' : '';
   score.replaceChildren(...parts.filter(Boolean));
 }
 
 const describeEnd = () =>
-  sentences([...score.querySelectorAll('#end, h2, #predicted')].map(it => it.textContent));
+  sentences(
+    [...score.querySelectorAll('#end, h2, #predicted, #unsaved')].map(it => it.textContent),
+  );

@@ -81,8 +81,8 @@ function placeMessage(press) {
 function showMessage(time, press, isOnPaper) {
   const status = statusAt(time, press);
   const answer = questionOf(press) && !isOnPaper ? answerTo(questionOf(press)) : {};
-  if (!isNew(message, press.index, status, answer, message.offsetWidth, message.offsetHeight))
-    return;
+  const size = [message.offsetWidth, message.offsetHeight];
+  if (!isNew(message, press.index, status, answer, hintFor(press), size)) return;
   fillMessage(press, status, answer);
   const text = message.firstElementChild;
   text.style.fontSize = '';

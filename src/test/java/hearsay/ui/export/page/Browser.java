@@ -133,6 +133,29 @@ final class Browser implements AutoCloseable {
     await("!window.isTapping", "true"); // a link may have replaced the window
   }
 
+  /// Clicks the middle of an element, at times that are given in milliseconds.
+  void click(String selector, int... times) throws InterruptedException {
+    var box = "document.querySelector('%s').getBoundingClientRect()".formatted(selector);
+    var middle =
+        list(
+            "[%s].flatMap(it => [it.x + it.width / 2, it.y + it.height / 2]).map(String)"
+                .formatted(box));
+    double now = Double.parseDouble(value("Date.now()"));
+    for (int millis : times) {
+      for (var type : List.of("mousePressed", "mouseReleased")) {
+        chromium.call(
+            "Input.dispatchMouseEvent",
+            Json.object()
+                .put("type", type)
+                .put("x", Double.parseDouble(middle.getFirst()))
+                .put("y", Double.parseDouble(middle.getLast()))
+                .put("button", "left")
+                .put("clickCount", 1)
+                .put("timestamp", (now + millis) / 1000));
+      }
+    }
+  }
+
   void reload() throws InterruptedException {
     value("(window.isOld = true, location.reload())");
     await("window.isOld + document.readyState", "undefinedcomplete");

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.ui.model.steps.PickCase;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -224,6 +225,7 @@ class QuizPageTest {
     assertThat(score()).containsExactly("1 2", "0 1");
 
     browser.tap("#clear");
+    browser.value("byId('clear-yes').click()");
     browser.open(page, "#score");
     assertThat(score()).containsExactly("0 2");
   }
@@ -244,19 +246,96 @@ class QuizPageTest {
   }
 
   @Test
-  void theScoreWorksWhereStorageIsForbidden() throws Exception {
-    var forbid =
-        "<script>Object.defineProperty(window, 'localStorage', { get() { throw new"
-            + " DOMException('', 'SecurityError'); } })</script>";
-    Files.writeString(page, Files.readString(page).replace("<body>", "<body>" + forbid));
-    browser.open(page, "#step=2");
+  void aPickCountsAsInTheWindow() throws Exception {
+    var story = browser.export(PickCase.STORY);
+    for (var expected : PickCase.all()) {
+      browser.open(story, "#step=1");
 
+      for (var move : expected.eachMove()) {
+        switch (move) {
+          case ">" -> browser.press("PageDown");
+          case "<" -> browser.press("PageUp");
+          case "1", "2" ->
+              browser.value(
+                  "(byId('scenes').selectedIndex = %s - 1, byId('scenes').dispatchEvent(new Event('change')))"
+                      .formatted(move));
+          default -> browser.press(move);
+        }
+      }
+
+      var letter = browser.text("[aria-pressed=true] b");
+      boolean isFixed = !browser.texts("#choices [aria-disabled=true]").isEmpty();
+      assertThat(new PickCase(expected.moves(), letter, isFixed)).isEqualTo(expected);
+      browser.value("localStorage.clear()");
+    }
+  }
+
+  @Test
+  void aDoubleClickStopsAtAQuestionButALaterClickPassesIt() throws Exception {
+    browser.open(page, "#step=0");
+    browser.click("#next", 0, 150, 300, 450);
+    assertThat(browser.value("location.hash")).isEqualTo("#step=2");
     press("b PageDown End PageDown");
     assertThat(score()).containsExactly("1 2", "1 1");
 
-    browser.tap("#clear");
-    press("End PageDown");
-    assertThat(score()).containsExactly("0 2");
+    browser.open(page, "#step=4");
+    browser.click("#next", 0, 700);
+    assertThat(browser.value("location.hash")).isEqualTo("#step=6");
+  }
+
+  @Test
+  void aSecondTryRepeatsWhatLeadsToItsQuestion() throws Exception {
+    var ask = "ask: Well?\nright: Yes\nwrong: No\nn1+1\nsay: So.\n";
+    browser.open(
+        browser.export("say: Rule.\n" + ask + "caption: Setup.\nn2+1\n" + ask + "say: Bye."),
+        "#score");
+
+    browser.tap("#retry");
+    assertThat(browser.text("#words")).isEqualTo("Rule.");
+    press("PageDown a PageDown PageDown Home End PageDown");
+
+    browser.tap("#retry");
+    assertThat(browser.text("#words")).isEqualTo("Setup.");
+    assertThat(press("PageDown a PageDown PageDown PageDown")).isEqualTo("6 6 7 8 #score");
+  }
+
+  @Test
+  void printingLeavesAPickOpen() throws Exception {
+    browser.open(page, "#step=2");
+    press("a");
+    browser.value("(window.print = () => {}, byId('print-handout').click())");
+    browser.print();
+
+    press("b");
+
+    assertThat(browser.texts("[aria-pressed=true] b")).containsExactly("B");
+  }
+
+  @Test
+  void keysScrollALongScoreBeforeTheyLeaveIt() throws Exception {
+    browser.resize(390, 400);
+    browser.open(page, "#score");
+
+    for (var keys : List.of("ArrowDown ArrowUp", "PageDown PageUp", "End Home")) {
+      press(keys.split(" ")[0]);
+      assertThat(browser.value("score.scrollTop")).as(keys).isNotEqualTo("0");
+      assertThat(press(keys.split(" ")[1])).isEqualTo("#score");
+      assertThat(browser.value("score.scrollTop")).as(keys).isEqualTo("0");
+    }
+    assertThat(press("PageUp")).isEqualTo("7");
+  }
+
+  @Test
+  void aDigitNeverPicksAChoiceWithAnotherNumber() throws Exception {
+    var choices = "right: 3\nwrong: 0 likes\nwrong: -1\nwrong: 2 and 4\nwrong: None\n";
+    browser.open(browser.export("ask: Well?\n" + choices + "n1+1"), "#step=1");
+
+    press("1 2 4 5");
+    assertThat(browser.texts("[aria-pressed=true]")).isEmpty();
+    press("3");
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("A 3");
+    press("0");
+    assertThat(browser.texts("[aria-pressed=true]")).containsExactly("B 0 likes");
   }
 
   @Test
