@@ -51,7 +51,11 @@ module hearsay {
       tools.jackson.databind;
   opens hearsay.engine.protocol to
       tools.jackson.databind;
+  opens hearsay.teach.lesson.grade to
+      tools.jackson.databind;
   opens hearsay.ui.model.settings to
+      tools.jackson.databind;
+  opens hearsay.ui.model.work to
       tools.jackson.databind;
   opens hearsay.ui.chart to
       javafx.fxml;

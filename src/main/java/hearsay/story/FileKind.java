@@ -30,6 +30,8 @@ public enum FileKind {
   LESSON(".yaml", ".yml"),
   PRESET(".preset"),
   RULE(".py", ".java"),
+  /// A student's stored answers, or a copy of them.
+  WORK(".work"),
   /// A word processor's file, slides or a PDF.
   DOCUMENT,
   /// A web page, such as one that Hearsay has exported.
@@ -111,6 +113,9 @@ public enum FileKind {
     if (lines.isEmpty() || lines.getFirst().indexOf('\0') >= 0) {
       return named;
     }
+    if (lines.getFirst().startsWith("Hearsay work, format ")) {
+      return WORK;
+    }
     if (count(lines, LESSON_STEPS) > 0 && count(lines, LESSON_KEY) > 0) {
       return LESSON;
     }
@@ -129,7 +134,7 @@ public enum FileKind {
       return PRESET;
     }
     return switch (named) {
-      case STORY -> STORY;
+      case STORY, WORK -> named;
       case LESSON -> story.hasScene() || story.hasStep() || story.isValid() ? STORY : LESSON;
       case PRESET -> story.isCertain() ? STORY : PRESET;
       default -> story.isCertain() || story.isLikely() ? STORY : UNKNOWN;

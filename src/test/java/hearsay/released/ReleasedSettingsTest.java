@@ -9,8 +9,14 @@ import hearsay.journal.event.Topology;
 import hearsay.teach.course.Course;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.settings.WindowPreset;
+import hearsay.ui.model.work.Entry;
+import hearsay.ui.model.work.SavedAttempt;
+import hearsay.ui.model.work.SavedProblem;
+import hearsay.ui.model.work.StudentWork;
+import hearsay.ui.model.work.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 class ReleasedSettingsTest {
   private static final Path RELEASE = Samples.ROOT.resolve("a7cb4132");
@@ -44,13 +51,62 @@ class ReleasedSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"d2558802", "0743e595", "33c1c0d5e", "c565a9246"})
-  void progressSurvivesLoadingAndSaving(String release, @TempDir Path scratch) throws IOException {
+  void progressStaysInTheSettingsUntilTheStoreHasIt(String release, @TempDir Path scratch)
+      throws IOException {
     var stored = Samples.ROOT.resolve(release).resolve("settings.json");
     var file = new SettingsFile(Files.copy(stored, scratch.resolve("settings.json")));
+    Files.writeString(file.workFolder(), "A file is in the folder's way.");
 
-    file.save(file.load().settings());
+    var entries = file.openWork().read().entries();
+    file.update(LabSettings.DEFAULT, file.load().settings());
 
+    assertThat(entries).isNotEmpty();
     Samples.assertContains(Samples.json(file.path()), Samples.json(stored));
+
+    Files.delete(file.workFolder());
+    var settings = file.load();
+    file.openWork().read();
+
+    assertThat(file.load()).isEqualTo(settings);
+    assertThat(Samples.json(file.path()).path("activity").propertyNames())
+        .containsExactlyInAnyOrder("recentFiles", "followedHints", "courseTab");
+    assertThat(file.openWork().read().entries())
+        .extracting(it -> it.entry().id())
+        .containsExactlyInAnyOrderElementsOf(entries.stream().map(it -> it.entry().id()).toList());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"d2558802", "0743e595", "33c1c0d5e", "c565a9246"})
+  void scoresAndProblemsComeAlong(String release, @TempDir Path scratch) throws IOException {
+    var stored = Samples.ROOT.resolve(release).resolve("settings.json");
+    var file = new SettingsFile(Files.copy(stored, scratch.resolve("settings.json")));
+    file.openWork().read();
+
+    var work = Work.NONE.with(file.openWork().read().entries());
+
+    var activity = Samples.json(stored).path("activity");
+    for (var score : activity.path("lessonScores")) {
+      var id = score.path("lesson").asString();
+      assertThat(work.bestScore(id))
+          .contains(new Entry.Score(id, score.path("points").asInt(), score.path("total").asInt()));
+    }
+    assertThat(work.problems().filter(SavedProblem::isSolvedUnaided).map(SavedProblem::problem))
+        .containsExactlyInAnyOrderElementsOf(
+            activity.path("solvedProblems").valueStream().map(JsonNode::asString).toList());
+    assertThat(work.problems().map(SavedProblem::answers).filter(it -> !it.isEmpty()))
+        .containsExactlyElementsOf(
+            activity
+                .path("recentProblems")
+                .valueStream()
+                .map(it -> it.path("answers").valueStream().map(JsonNode::asString).toList())
+                .toList());
+    assertThat(work.attempts().map(SavedAttempt::key))
+        .containsExactlyElementsOf(
+            activity.path("attempts").valueStream().map(it -> it.path("key").asString()).toList());
+    for (var scene : activity.at("/study/watchedScenes")) {
+      assertThat(work.has(Entry.Fact.Kind.WATCHED, scene.asString())).isTrue();
+    }
+    assertThat(work.place().topic()).isEqualTo(activity.at("/study/place/topic").asString(""));
   }
 
   @ParameterizedTest
@@ -72,12 +128,13 @@ class ReleasedSettingsTest {
       assertThat(loaded.error()).isEmpty();
       var lab = new LabViewModel(Cluster.start(ClusterSettings.of(1)), loaded.settings());
       try {
+        StudentWork.opening(file.openWork()).accept(lab.work());
         var study = lab.lessons().study();
-        assertThat(Course.LESSONS.stream().filter(study::hasPassed))
+        assertThat(Course.LESSONS.stream().filter(study.work()::hasPassed))
             .containsExactlyInAnyOrderElementsOf(expected);
         assertThat(study.planProperty().get().topics())
             .allMatch(it -> it.isPassed() == expected.contains(it.topic().lesson()));
-        assertThat(lab.lessons().completed()).hasSize(completed);
+        assertThat(Course.LESSONS.stream().filter(study.work()::hasCompleted)).hasSize(completed);
         lab.activity().followedHints().add("launch " + launch);
         file.update(loaded.settings(), lab.settings());
       } finally {

@@ -29,7 +29,7 @@ public record CourseTopic(
 
   /// A scene of a bundled lecture.
   public record Scene(BundledLecture lecture, String title) {
-    /// Names the scene in the settings.
+    /// Names the scene in a student's stored work.
     public String id() {
       return lecture.id() + ": " + title;
     }

@@ -19,6 +19,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
 /// The two tabs of the course panel: Present and Study. Each is rebuilt only when its own contents
@@ -76,9 +77,12 @@ final class CourseTabs {
   }
 
   private static Node study(Lessons lessons, LessonPane.FileActions files) {
-    var list = new StudyList(lessons, new SimpleBooleanProperty(), files.open());
+    var list = new StudyList(lessons, new SimpleBooleanProperty(), files);
     Observable[] sources = {
-      lessons.study().planProperty(), lessons.viewProperty(), list.showsMore()
+      lessons.study().planProperty(),
+      lessons.study().workProperty(),
+      lessons.viewProperty(),
+      list.showsMore()
     };
     // The view also changes with each page of a lesson, while the list is not shown.
     Supplier<List<Node>> rows =
@@ -91,6 +95,11 @@ final class CourseTabs {
         .subscribe((_, _) -> Platform.runLater(() -> reveal(topics)));
     var panel = new BorderPane(topics);
     panel.setTop(column("study-header", () -> List.of(list.header()), sources));
+    // It is rebuilt only with the list, so that a name is not cut off as it is typed.
+    var isListed = lessons.viewProperty().map(Lessons.View.Choice.class::isInstance);
+    var footer = column("study-footer", () -> List.of(list.footer()));
+    isListed.subscribe((_, _) -> footer.getChildren().setAll(list.footer()));
+    panel.setBottom(footer);
     return panel;
   }
 
@@ -119,7 +128,7 @@ final class CourseTabs {
   }
 
   /// A rebuilt row takes over the focus of the row that it replaces.
-  private static Node column(String style, Supplier<List<Node>> rows, Observable... sources) {
+  private static Pane column(String style, Supplier<List<Node>> rows, Observable... sources) {
     var column = FormControls.column(style);
     Runnable fill =
         () -> {

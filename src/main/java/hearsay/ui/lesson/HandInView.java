@@ -5,22 +5,27 @@ import hearsay.ui.model.lesson.HandIn;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.VBox;
 
-/// The *Save my answers* link, which expands to ask for the student's name.
+/// A link that saves a file to hand in. It first expands to ask for the student's name.
 final class HandInView extends VBox {
   private static final Texts TEXTS = Texts.of(HandInView.class);
 
+  /// Creates *Save my answers*.
   HandInView(HandIn handIn, Runnable save) {
-    getStyleClass().add("hand-in");
-    getChildren().add(PageParts.link("handIn", TEXTS.get("hand_in"), () -> askName(handIn, save)));
+    this("handIn", TEXTS.get("hand_in"), handIn, save);
   }
 
-  private void askName(HandIn handIn, Runnable save) {
+  HandInView(String id, String text, HandIn handIn, Runnable save) {
+    getStyleClass().add("hand-in");
+    getChildren().add(PageParts.link(id, text, () -> askName(id, text, handIn, save)));
+  }
+
+  private void askName(String id, String text, HandIn handIn, Runnable save) {
     var name = new TextField();
-    name.setId("handInName");
+    name.setId(id + "Name");
     name.textProperty().bindBidirectional(handIn.studentProperty());
     var label = PageParts.label(TEXTS.get("hand_in.name"), "quiet");
     label.setLabelFor(name);
-    var button = PageParts.wide("handInSave", TEXTS.get("hand_in"), save);
+    var button = PageParts.wide(id + "Save", text, save);
     button.disableProperty().bind(name.textProperty().map(String::isBlank));
     name.setOnAction(_ -> button.fire());
     getChildren().setAll(label, name, button);

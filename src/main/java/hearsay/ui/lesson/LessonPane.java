@@ -72,6 +72,7 @@ public final class LessonPane extends BorderPane {
       ObjIntConsumer<BundledLecture> present,
       Runnable saveVotes,
       Runnable saveAnswers,
+      Runnable saveProgress,
       Runnable back) {}
 
   public LessonPane(Lessons lessons, FileActions files) {

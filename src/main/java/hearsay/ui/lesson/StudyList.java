@@ -9,6 +9,7 @@ import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.lesson.Lesson;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.Tooltips;
+import hearsay.ui.model.lesson.Attempts;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.lesson.Study;
@@ -27,7 +28,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// The course panel's *Study* tab: the topics with their parts, and the further lessons.
-record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) {
+record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActions files) {
   private static final Texts TEXTS = Texts.of(StudyList.class);
 
   /// The button above the list, which stays in view.
@@ -47,12 +48,18 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
     return button;
   }
 
+  /// *Save my progress*, which stays in view below the list.
+  Node footer() {
+    return new HandInView(
+        "saveProgress", TEXTS.get("study.save"), lessons.handIn(), files.saveProgress());
+  }
+
   List<Node> rows() {
     var plan = lessons.study().planProperty().get();
     var rows = new ArrayList<Node>();
     rows.add(label(TEXTS.get("study.about"), "course-about"));
     plan.topics().forEach(standing -> rows.add(topic(standing, plan.next())));
-    rows.add(PageParts.link("openLesson", TEXTS.get("choice.open"), openFile));
+    rows.add(PageParts.link("openLesson", TEXTS.get("choice.open"), files.open()));
     var arrow = label(showsMore.get() ? "▾" : "▸", "quiet");
     arrow.setWrapText(false);
     arrow.setMinWidth(Region.USE_PREF_SIZE);
@@ -72,21 +79,22 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
 
   private Node topic(Standing standing, StudyPlan.Next next) {
     var topic = standing.topic();
-    var title = label(topic.title(), "entry-title");
+    var title = label(topic.number() + ". " + topic.title(), "entry-title");
     title.setMinHeight(Region.USE_PREF_SIZE);
     title.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(title, Priority.ALWAYS);
-    var heading = new HBox(title);
-    if (standing.isReady()) {
-      var ready = label(TEXTS.get("study.ready"), "topic-ready");
-      ready.setMinWidth(Region.USE_PREF_SIZE);
-      heading.getChildren().add(ready);
-    }
+    var status =
+        standing.isReady()
+            ? label(TEXTS.get("study.ready"), "topic-ready")
+            : label(TEXTS.get("choice.minutes", topic.minutes()), "quiet");
+    status.setMinWidth(Region.USE_PREF_SIZE);
+    var heading = new HBox(title, status);
     var parts = new FlowPane();
     topic.parts().forEach(part -> parts.getChildren().add(part(standing, part)));
     var row = FormControls.column("study-topic", heading, parts);
     row.setId("topic-" + topic.id());
-    if (next instanceof StudyPlan.Next.InTopic(var current, _) && current.equals(topic)) {
+    if ((next instanceof StudyPlan.Next.InTopic(var current, _) && current.equals(topic))
+        || next.equals(new StudyPlan.Next.Review(topic))) {
       row.getStyleClass().add("suggested");
     }
     return row;
@@ -130,17 +138,14 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
 
   /// The best score in a lesson. Some releases kept only that it had been taken.
   private Optional<String> result(String id) {
-    if (lessons.unfinishedTitle(id).isPresent()) {
+    if (lessons.attempts().unfinishedTitle(id).isPresent()) {
       return Optional.of(TEXTS.get("study.begun"));
     }
-    return lessons
-        .bestScore(id)
+    var work = lessons.study().work();
+    return work.bestScore(id)
         .filter(best -> best.total() > 0)
         .map(best -> ScoreText.points(best.points(), best.total()))
-        .or(
-            () ->
-                Optional.of(TEXTS.get("study.taken"))
-                    .filter(_ -> lessons.completed().contains(id)));
+        .or(() -> Optional.of(TEXTS.get("study.taken")).filter(_ -> work.hasCompleted(id)));
   }
 
   private String about(CourseTopic topic, Part part) {
@@ -161,16 +166,28 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
   }
 
   private void addMore(List<Node> rows) {
-    var files = lessons.attempts().files();
-    for (var file : files) {
+    var kept = lessons.attempts().files();
+    for (var file : kept) {
       rows.add(
           PageParts.entry(
-              "lesson-file-" + files.indexOf(file),
+              "lesson-file-" + kept.indexOf(file),
               file.title(),
               TEXTS.get(
-                  lessons.unfinishedTitle(file.key()).isPresent() ? "study.begun" : "study.taken"),
+                  lessons.attempts().unfinishedTitle(file.key()).isPresent()
+                      ? "study.begun"
+                      : "study.taken"),
               new Region(),
               () -> lessons.resume(file.key())));
+    }
+    var earlier = lessons.attempts().atEarlierVersions();
+    for (var attempt : earlier) {
+      rows.add(
+          PageParts.entry(
+              "lesson-earlier-" + earlier.indexOf(attempt),
+              Attempts.title(attempt),
+              TEXTS.get("study.earlier"),
+              new Region(),
+              () -> lessons.openEarlier(attempt)));
     }
     for (var group : Course.MORE) {
       rows.add(label(group.title(), "lesson-unit"));
@@ -186,7 +203,7 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, Runnable openFile) 
     status.getStyleClass().add("entry-status");
     status.setMinWidth(Region.USE_PREF_SIZE);
     status.setMaxHeight(Region.USE_PREF_SIZE);
-    if (lessons.study().hasPassed(id)) {
+    if (lessons.study().work().hasPassed(id)) {
       status.getChildren().add(PageParts.mark(true));
     }
     var button =

@@ -73,6 +73,7 @@ import hearsay.ui.model.steps.DeliveryMode;
 import hearsay.ui.model.steps.Picks;
 import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
+import hearsay.ui.model.work.StudentWork;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,6 +102,8 @@ public final class LabViewModel implements AutoCloseable {
   private final SelectionState selection;
   private final Appearance appearance;
   private final UserActivity activity;
+  private final StudentWork work = new StudentWork();
+  private final WorkAlerts workAlerts;
   private final PaneChoice panes;
   private final InspectorOpener inspector;
   private final Sessions sessions;
@@ -196,7 +199,6 @@ public final class LabViewModel implements AutoCloseable {
     appearance = new Appearance(settings);
     activity = new UserActivity(settings.activity());
     hints = new FirstHints(activity.followedHints());
-    appearance.languageProperty().subscribe((_, _) -> captions.clear());
     panes = new PaneChoice(settings, appearance.levelProperty());
     links = new LinkCommands(gate, captions);
     nodes = new NodeCommands(gate, captions, notices);
@@ -226,9 +228,10 @@ public final class LabViewModel implements AutoCloseable {
     notes = new TeacherNotes(settings.notes());
     var whatIf = new LessonComparison(timeline, sessions, twin, run::submit);
     var presenting = appearance.presenting();
-    var scenes = new TopicScenes(run, modes, presenting, activity, this::frameNanos, run()::watch);
+    var scenes = new TopicScenes(run, modes, presenting, work, this::frameNanos, run()::watch);
     picks = new Picks(run, presentation, presenting);
-    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity, scenes);
+    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity, work, scenes);
+    workAlerts = new WorkAlerts(work, sessions, modes, captions, notices, announcer);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
     storyPlayer.setOnOpened(
@@ -278,6 +281,8 @@ public final class LabViewModel implements AutoCloseable {
 
   private void announceChanges() {
     announceScenes();
+    work.setListener(workAlerts);
+    appearance.languageProperty().subscribe((_, _) -> captions.clear());
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
@@ -325,6 +330,7 @@ public final class LabViewModel implements AutoCloseable {
   /// Enters kiosk mode with the current setup.
   public Kiosk startKiosk() {
     start.stopSaving(); // visitors must not change the owner's settings
+    work.stopSaving();
     // At this level a touch cuts a link, as the greeting promises.
     appearance.levelPreference().choose(DetailLevel.LECTURE);
     var cluster = new CurrentSetup(appearance, choice).nodes();
@@ -373,6 +379,7 @@ public final class LabViewModel implements AutoCloseable {
   public boolean isBusy() {
     return run.isBusy()
         || rules.isLoading()
+        || work.isSaving()
         || lessons.practice().isLoading()
         || lessons.study().scenes().isPausing()
         || arrivals.isHolding();
@@ -384,6 +391,14 @@ public final class LabViewModel implements AutoCloseable {
 
   public UserActivity activity() {
     return activity;
+  }
+
+  public StudentWork work() {
+    return work;
+  }
+
+  public WorkAlerts workAlerts() {
+    return workAlerts;
   }
 
   public Timeline timeline() {
@@ -586,6 +601,7 @@ public final class LabViewModel implements AutoCloseable {
   public boolean isPulseDue(long realNanos) {
     return isBusy()
         || lessons.isPlaying()
+        || work.hasJob()
         || rules.hasNews()
         || gossip.isWaiting()
         || twin.shownProperty().get() != null
@@ -852,6 +868,7 @@ public final class LabViewModel implements AutoCloseable {
 
   @Override
   public void close() {
+    work.close();
     lessons.votes().stop();
     rules.close();
     run.close();

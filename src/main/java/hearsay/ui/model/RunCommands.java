@@ -109,6 +109,21 @@ public record RunCommands(LabViewModel lab) {
             quit.run();
           }
         };
+    var work = lab.work();
+    work.retry();
+    if (work.isSaving()) {
+      work.afterSaving(
+          () -> {
+            if (mayQuitNow(quit, tryAgain)) {
+              quit.run();
+            }
+          });
+      return false;
+    }
+    return mayQuitNow(quit, tryAgain);
+  }
+
+  private boolean mayQuitNow(Runnable quit, Runnable tryAgain) {
     return !lab.sessions().deferQuit(tryAgain) && lab.modes().mayQuit(quit);
   }
 }

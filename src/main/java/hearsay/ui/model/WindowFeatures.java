@@ -12,7 +12,10 @@ record WindowFeatures(LabViewModel lab) implements ModeSwitch.Features {
   /// Free clicks do not count, and the answers of lessons and Practice are kept in the settings.
   @Override
   public List<UnsavedWork> unsaved() {
-    return Stream.of(lab.storyFiles().unsaved(), lab.sessions().unsavedBookmarks())
+    return Stream.of(
+            lab.storyFiles().unsaved(),
+            lab.sessions().unsavedBookmarks(),
+            lab.workAlerts().unsaved())
         .flatMap(List::stream)
         .toList();
   }

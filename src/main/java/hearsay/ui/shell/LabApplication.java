@@ -147,6 +147,14 @@ public final class LabApplication extends Application {
     SystemAppearance.follow(model.appearance());
     var window = new LabWindow(stage, model, Desktop.ofSystem());
     settingsSaver = new SettingsSaver(lab.file(), lab.initial(), model, stage);
+    stage
+        .focusedProperty()
+        .subscribe(
+            (_, isFocused) -> {
+              if (isFocused) {
+                model.work().refresh(); // another window may have added to it
+              }
+            });
     // The settings may come from a larger screen.
     var screen = Screen.getPrimary().getVisualBounds();
     var size = loaded.settings().start().size();

@@ -126,6 +126,7 @@ public final class LabController {
             viewModel.run()::present,
             () -> files.saveVotes(room.getScene().getWindow()),
             () -> files.saveAnswers(room.getScene().getWindow()),
+            () -> files.saveProgress(room.getScene().getWindow()),
             viewModel.steps()::back));
 
     bindAnnouncements();

@@ -91,6 +91,7 @@ public final class LabWindow {
             viewModel.sessions(),
             viewModel.storyFiles(),
             viewModel.lessons(),
+            viewModel.workAlerts(),
             viewModel.presentation(),
             viewModel.timeline(),
             viewModel.appearance(),

@@ -13,9 +13,8 @@ import javafx.util.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Merges each change into the settings file, so that it is not lost if the process is killed. A
-/// lesson's answer is written at once, and anything else within a second. Create instances on the
-/// JavaFX thread.
+/// Merges each change into the settings file within a second, so that it is not lost if the process
+/// is killed. Create instances on the JavaFX thread.
 final class SettingsSaver {
   private static final Logger LOG = LoggerFactory.getLogger(SettingsSaver.class);
   private static final Duration DELAY = Duration.seconds(1);
@@ -44,7 +43,6 @@ final class SettingsSaver {
             lab.panes().savedProperties())
         .flatMap(each -> each)
         .forEach(property -> property.addListener(changed));
-    lab.activity().onAttemptsChanged(this::write);
     stage.setOnHiding(event -> write());
   }
 

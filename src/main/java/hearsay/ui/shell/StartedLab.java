@@ -12,6 +12,7 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 
 /// The result of the startup work that does not need the JavaFX toolkit.
@@ -27,6 +28,7 @@ record StartedLab(
   /// @throws IOException if the nodes cannot open their ports
   static StartedLab start(LabOptions options, SettingsFile file) throws IOException {
     var loaded = file.load();
+    var openWork = StudentWork.opening(file.openWork());
     var saved = loaded.settings();
     var shown = options.look().override(options.isFresh() ? saved.withDefaultLayout() : saved);
     var viewModel = viewModel(options, shown);
@@ -48,8 +50,13 @@ record StartedLab(
     if (options.level() != null) {
       viewModel.appearance().levelProperty().set(options.level());
     }
-    return new StartedLab(
-        viewModel, file, new SettingsFile.Loaded(shown, loaded.error()), viewModel.settings());
+    viewModel.workAlerts().setFolder(file.workFolder());
+    var initial = viewModel.settings();
+    openWork.accept(viewModel.work());
+    if (options.source().engine() == null && options.source().session() == null) {
+      options.beginLesson(viewModel.lessons(), viewModel.sessions());
+    }
+    return new StartedLab(viewModel, file, new SettingsFile.Loaded(shown, loaded.error()), initial);
   }
 
   /// Creates the window's view model. If the recording named in `options` cannot be read, the view
@@ -67,7 +74,6 @@ record StartedLab(
       if (options.source().ownRule() != null) {
         started.rules().adopt(options.source().ownRule());
       }
-      options.beginLesson(started.lessons(), started.sessions());
       return started;
     }
     try {

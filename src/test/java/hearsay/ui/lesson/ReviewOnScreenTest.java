@@ -6,6 +6,7 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.ScoreText;
+import hearsay.ui.model.work.SampleAttempts;
 import hearsay.ui.shell.LabOnScreen;
 import java.math.BigInteger;
 import java.util.List;
@@ -23,7 +24,8 @@ class ReviewOnScreenTest {
 
   @Test
   void reviewAsksItsPagesAndEndsWithTheScoreAlone() {
-    lab.run(() -> student.lessons().review("stale-read", List.of(1, 4)));
+    lab.run(() -> lab.viewModel().work().add(SampleAttempts.atBundled("stale-read", "srrs")));
+    lab.run(() -> student.lessons().review("stale-read"));
     student.until(now -> now.phase() == Phase.ASKING);
     assertThat(lab.text(".lesson-review")).containsSubsequence("1", "2");
     assertThat(List.of("#lessonPage", ".lesson-earlier", "#classVote")).noneMatch(lab::isShown);

@@ -7,11 +7,13 @@ import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
-import hearsay.ui.model.settings.SavedProblem;
 import hearsay.ui.model.settings.StageView;
+import hearsay.ui.model.work.Entry.Fact;
+import hearsay.ui.model.work.SavedProblem;
 import hearsay.ui.shell.LabOnScreen;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.scene.control.Label;
@@ -127,12 +129,25 @@ class StudyOnScreenTest {
   }
 
   @Test
+  void untouchedClusterOffersToContinueOnlyACourseUnderWay() {
+    var topic = Course.TOPICS.getFirst();
+    assertThat(lab.isShown("#captionAction")).isFalse();
+
+    for (var scene : topic.scenes()) {
+      lab.run(() -> lab.viewModel().work().add(new Fact(Fact.Kind.WATCHED, scene.id())));
+    }
+    student.press("#captionAction");
+
+    lab.until(() -> student.lessons().key().equals(Optional.of(topic.lesson())));
+  }
+
+  @Test
   void continueLeadsFromTheSecondProblemToTheNextTopic() {
     var topic = Course.withId("merging").orElseThrow();
     var practice = student.lessons().practice();
-    lab.run(() -> lab.viewModel().activity().changeStudy(it -> it.withPassed(topic.lesson())));
-    var missed = new SavedProblem("merge", "medium", "1", List.of(), true, true);
-    lab.run(() -> lab.viewModel().activity().addRecentProblem(missed));
+    lab.run(() -> lab.viewModel().work().add(new Fact(Fact.Kind.PASSED, topic.lesson())));
+    var missed = new SavedProblem("a", "merge", "medium", "1", List.of(), true, true);
+    lab.run(() -> lab.viewModel().work().add(missed));
     lab.run(student.lessons()::choose);
     student.press("#practise-" + topic.id());
 

@@ -139,7 +139,7 @@ class WholeCourseTest {
     return lab.onFx(
         () -> {
           var entry = student.find(Student.entry(id));
-          var best = student.lessons().bestScore(id).orElseThrow();
+          var best = student.lessons().study().work().bestScore(id).orElseThrow();
           return entry.getStyleClass().contains("done")
               ? ScoreText.points(best.total(), best.total())
               : entry.getAccessibleText();

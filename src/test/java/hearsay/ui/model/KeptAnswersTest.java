@@ -10,6 +10,7 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.teach.lesson.grade.SavedAnswers;
+import hearsay.teach.lesson.grade.SavedProgress;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.vote.ClassVote;
 import hearsay.teach.practice.Difficulty;
@@ -19,16 +20,17 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.StudyPlan.Next;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.presentation.Concealed;
-import hearsay.ui.model.settings.SavedAttempt;
 import hearsay.ui.model.settings.SettingsFile;
+import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +39,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The answers of a lesson are kept without a question, also when Hearsay is closed.
@@ -62,10 +63,19 @@ class KeptAnswersTest {
 
   @BeforeEach
   void openLesson() throws IOException {
+    start();
+    played.open(LESSON, Phase.ASKING);
+  }
+
+  private SettingsFile settings() {
+    return new SettingsFile(folder.resolve("settings.json"));
+  }
+
+  private void start() throws IOException {
     played = new PlayedLesson(folder);
     model = played.lab().model();
     lessons = played.lessons();
-    played.open(LESSON, Phase.ASKING);
+    StudentWork.opening(settings().openWork()).accept(model.work());
   }
 
   @AfterEach
@@ -192,27 +202,17 @@ class KeptAnswersTest {
   void answerThatWasNotYetRevealedIsRevealedOnReturn() throws IOException {
     draft(3);
     lessons.commit();
-    quitAndStart();
+    played.close();
+    start();
     played.open(LESSON, Phase.REVEALED);
     assertThat(answers().pages().get(1).result()).isEqualTo(SavedAnswers.Result.CORRECT);
   }
 
-  /// Opens a new window with what the settings file would hold.
   private void quitAndStart() throws IOException {
-    quitAndStart(UnaryOperator.identity());
-  }
-
-  private void quitAndStart(UnaryOperator<String> damage) throws IOException {
+    played.lab().pulse();
     assertThat(mayQuit()).isTrue();
-    var file = new SettingsFile(folder.resolve("settings.json"));
-    file.save(model.settings());
-    Files.writeString(file.path(), damage.apply(Files.readString(file.path())));
     played.close();
-    var loaded = file.load();
-    assertThat(loaded.error()).isEmpty();
-    played = new PlayedLesson(folder, loaded.settings());
-    model = played.lab().model();
-    lessons = played.lessons();
+    start();
   }
 
   private void then(Runnable press, Phase phase) {
@@ -243,13 +243,6 @@ class KeptAnswersTest {
     return Files.readString(file);
   }
 
-  private void assertDropped() {
-    assertThat(page()).isOne();
-    assertThat(played.view().progress().visits().getFirst().answer()).isNull();
-    assertThat(played.lab().caption().text())
-        .isEqualTo(Texts.of(Lessons.class).get("lesson.dropped"));
-  }
-
   @Test
   void continueReturnsToAFileAfterItsLastAnswer() throws IOException {
     answer(99, Phase.ASKING);
@@ -276,7 +269,7 @@ class KeptAnswersTest {
     played.lab().until(() -> lessons.key().equals(Optional.of(id)) && isWaitingForStudent());
     var lesson = played.view().lesson();
     quitAndStart();
-    assertThat(lessons.unfinishedTitle(id)).contains(lessons.text(lesson.title()));
+    assertThat(lessons.attempts().unfinishedTitle(id)).contains(lessons.text(lesson.title()));
     lessons.study().proceed();
     played.lab().until(this::isWaitingForStudent);
     assertThat(played.view().lesson()).isEqualTo(lesson);
@@ -351,7 +344,8 @@ class KeptAnswersTest {
     var first = variant();
     finish();
     quitAndStart();
-    then(() -> lessons.retake(key), Phase.ASKING);
+    then(() -> lessons.resume(key), Phase.FINISHED);
+    then(lessons::restart, Phase.ASKING);
     assertThat(variant()).isEqualTo(after(first));
     assertThat(page()).isOne();
     for (int attempt = 0; attempt < 3; attempt++) {
@@ -373,8 +367,8 @@ class KeptAnswersTest {
     then(() -> lessons.resume(key), Phase.FINISHED);
     assertThat(answers()).isEqualTo(homework);
 
-    then(() -> lessons.retake(key), Phase.ASKING);
-    assertThat(page()).as("the question that was skipped is not asked again").isEqualTo(2);
+    then(lessons::restart, Phase.ASKING);
+    answer(3, Phase.ASKING);
     answer(7, Phase.FINISHED);
     var retaken = answers();
     quitAndStart();
@@ -383,25 +377,123 @@ class KeptAnswersTest {
   }
 
   @Test
-  void changedLessonStartsAgain() throws IOException {
+  void correctedWordKeepsTheAnswers() throws IOException {
     finish();
+    var before = answers().pages();
     quitAndStart();
-    played.open(LESSON.replace("n1+3", "n1+5"), Phase.ASKING);
-    assertDropped();
-    assertThat(model.activity().attempts()).noneMatch(SavedAttempt::hasOwnWork);
+    played.open(LESSON.replace("Second.", "Secondly."), Phase.FINISHED);
+    assertThat(answers().pages()).isEqualTo(before);
+    assertThat(played.view().lesson().pages().getLast().text().in("en")).isEqualTo("Secondly.");
+    assertThat(lessons.study().progress("").attempts()).hasSize(1);
+    assertThat(lessons.attempts().atEarlierVersions()).isEmpty();
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {"\"hints\"|\"tips\"", "\"99\"|\"x\"", "\"pages\" : [|\"pages\" : [7,"})
-  void damagedAttemptCostsNothingElse(String intact, String damaged) throws IOException {
+  @Test
+  void answersToAChangedLessonCanStillBeOpenedAndHandedIn() throws IOException {
     finish();
-    model.activity().solvedProblems().add("merge easy 1");
-    quitAndStart(text -> text.replace(intact, damaged));
-    assertThat(model.activity().solvedProblems()).containsExactly("merge easy 1");
+    var homework = answers();
+    quitAndStart();
+    played.open(LESSON.replace("n1+3", "n1+5"), Phase.ASKING);
+    assertThat(page()).isOne();
+    then(model.notices().shown().getLast().action(), Phase.FINISHED);
+    assertThat(answers()).isEqualTo(homework);
+
+    then(lessons::restart, Phase.ASKING);
+    answer(5, Phase.ASKING);
+    quitAndStart();
+    assertThat(lessons.study().progress("").attempts())
+        .extracting(SavedProgress.Attempt::answers)
+        .contains(homework)
+        .hasSize(2);
+    then(
+        () -> lessons.openEarlier(lessons.attempts().atEarlierVersions().getFirst()),
+        Phase.FINISHED);
+    assertThat(answers()).isEqualTo(homework);
+
+    quitAndStart();
+    played.open(LESSON, Phase.FINISHED);
+    assertThat(answers()).as("with the old file").isEqualTo(homework);
+  }
+
+  @Test
+  @Tag("long")
+  void editWhileTheLessonIsOpenCostsNoAnswer() throws IOException {
+    finish();
+    var homework = answers();
+    played.write(
+        LESSON.substring(0, LESSON.indexOf("  - say: {en: Second.}"))
+            + LESSON.substring(LESSON.indexOf("claims:")));
+    played.lab().until(() -> isWaitingForStudent() && played.view().lesson().pages().size() == 1);
+    quitAndStart();
+    assertThat(lessons.study().progress("").attempts())
+        .extracting(SavedProgress.Attempt::answers)
+        .contains(homework);
+  }
+
+  @Test
+  void turningAPageInAnOldWindowReplacesNothing() throws IOException {
+    answer(3, Phase.ASKING);
+    try (var old = played) {
+      start();
+      played.open(LESSON, Phase.ASKING);
+      answer(7, Phase.FINISHED);
+      var homework = answers();
+
+      old.lessons().skip();
+      old.until(Phase.FINISHED);
+      old.close();
+      quitAndStart();
+
+      played.open(LESSON, Phase.FINISHED);
+      assertThat(answers()).isEqualTo(homework);
+    }
+  }
+
+  @Test
+  void continueReturnsToALessonFromTheCommandLine() throws IOException {
+    forget();
+    quitAndStart();
+    assertThat(lessons.study().isUnderWay()).isFalse();
+    launch(5, Phase.ASKING);
+    answer(3, Phase.ASKING);
+    quitAndStart();
+    assertThat(lessons.study().isUnderWay()).isTrue();
+    then(lessons.study()::proceed, Phase.ASKING);
+    assertThat(page()).isEqualTo(2);
+  }
+
+  @Test
+  void failedSaveIsShownAndSpokenAndACopyBringsTheAnswersBack() throws IOException {
+    played.close();
+    var store = settings().workFolder();
+    Files.move(store, folder.resolve("unplugged"));
+    Files.writeString(store, "A file is in the folder's way.");
+    start();
+    var said = new ArrayList<String>();
+    model.announcer().lineProperty().subscribe((_, line) -> said.add(line));
     played.open(LESSON, Phase.ASKING);
-    assertDropped();
+    assertThat(model.notices().shown()).as("before there is anything to lose").isEmpty();
+    answer(3, Phase.ASKING);
+    var homework = answers();
+    var notice = model.notices().shown().getLast();
+    assertThat(said).anyMatch(it -> it.contains(notice.text()));
+
+    var copy = folder.resolve("copy.work");
+    model.modes().setDialogs((_, then) -> then.accept(copy));
+    var hasQuit = new AtomicBoolean();
+    assertThat(model.run().mayQuit(() -> hasQuit.set(true))).isFalse();
+    played.lab().until(() -> !prompt().isEmpty());
+    assertThat(hasQuit).isFalse();
+    model.gate().confirmation().confirm();
+    played.lab().until(hasQuit::get);
+
+    played.close();
+    Files.delete(store);
+    start();
+    model.workAlerts().load(copy).run();
+    quitAndStart();
+    then(lessons.study()::proceed, Phase.ASKING);
+    assertThat(answers()).isEqualTo(homework);
   }
 
   @Test
@@ -415,7 +507,9 @@ class KeptAnswersTest {
     assertThat(lessons.study().planProperty().get().next()).isInstanceOf(Next.InTopic.class);
     assertThat(model.notices().shown())
         .extracting(Notice::text)
-        .containsExactly(Texts.of(Lessons.class).get("lesson.gone", file));
+        .startsWith(Texts.of(Lessons.class).get("lesson.gone", file));
+    then(model.notices().shown().getLast().action(), Phase.ASKING);
+    assertThat(page()).isEqualTo(2);
     played.open(LESSON, Phase.ASKING);
     assertThat(page()).isEqualTo(2);
   }
@@ -427,10 +521,10 @@ class KeptAnswersTest {
     played.lab().pulse();
     played.open(LESSON.replace("id: small", "id: " + id), Phase.ASKING);
     answer(3, Phase.ASKING);
-    assertThat(lessons.unfinishedTitle(id)).isEmpty();
+    assertThat(lessons.attempts().unfinishedTitle(id)).isEmpty();
     answer(7, Phase.FINISHED);
-    assertThat(lessons.bestScore(id)).isEmpty();
-    assertThat(lessons.study().hasPassed(id)).isFalse();
+    assertThat(model.work().get().bestScore(id)).isEmpty();
+    assertThat(model.work().get().hasPassed(id)).isFalse();
   }
 
   @Test
@@ -473,7 +567,7 @@ class KeptAnswersTest {
     var id = Course.LESSONS.getFirst();
     var read = LessonFile.read(quiz.replace("id: small", "id: " + id), "quiz.yaml", 1);
     assertThat(read.problems()).noneMatch(Problem::isFatal);
-    var before = model.activity().attempts();
+    var before = model.work().get().attempts().toList();
     then(() -> lessons.start(read.lesson().orElseThrow()), Phase.ASKING);
     lessons.skip();
     played.lab().until(() -> page() == 2 && played.phase() == Phase.ASKING);
@@ -481,8 +575,8 @@ class KeptAnswersTest {
     lessons.votes().count(0, 12);
     lessons.reveal();
     turnPage(Phase.FINISHED);
-    assertThat(model.activity().attempts()).isEqualTo(before);
-    assertThat(lessons.bestScore(id)).isEmpty();
+    assertThat(model.work().get().attempts()).isEqualTo(before);
+    assertThat(model.work().get().bestScore(id)).isEmpty();
   }
 
   @Test
@@ -492,13 +586,29 @@ class KeptAnswersTest {
     lessons.answer().reasonProperty().set("Ada thinks so");
     answer(3, Phase.ASKING);
     lessons.handIn().studentProperty().set("Ada");
+    try (var other = played) {
+      Files.writeString(folder.resolve("settings.json.bad"), "Ada");
+      start();
+      Files.writeString(
+          settings().path(), "{\"activity\": {\"solvedProblems\": [\"merge easy Ada\"]}}");
+      forget();
+      other.lab().model().work().refresh();
+      other.lab().until(() -> !other.lessons().isOpen());
+      assertThat(other.lessons().handIn().studentProperty().get()).isEmpty();
+      assertThat(other.lab().model().work().get().entries()).isEmpty();
+      other.open(LESSON, Phase.ASKING);
+    }
+    quitAndStart();
+    try (var files = Files.walk(folder)) {
+      assertThat(files.filter(Files::isRegularFile))
+          .allSatisfy(it -> assertThat(it).content().doesNotContain("Ada"));
+    }
+  }
+
+  private void forget() {
     lessons.study().askToForget();
     model.gate().confirmation().confirm();
-    played.lab().pulse();
-    assertThat(lessons.handIn().studentProperty().get()).isEmpty();
-    assertThat(model.activity().attempts()).isEmpty();
-    played.open(LESSON, Phase.ASKING);
-    quitAndStart();
-    assertThat(folder.resolve("settings.json")).content().doesNotContain("Ada");
+    played.lab().until(() -> !model.work().hasJob());
+    assertThat(model.work().get().entries()).isEmpty();
   }
 }

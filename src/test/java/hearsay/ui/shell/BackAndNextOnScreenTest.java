@@ -268,6 +268,7 @@ class BackAndNextOnScreenTest {
                     model.sessions(),
                     model.storyFiles(),
                     model.lessons(),
+                    model.workAlerts(),
                     model.presentation(),
                     model.timeline(),
                     model.appearance(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.story.Press;
 import hearsay.teach.course.Course;
-import hearsay.ui.model.settings.SavedStudy.Place;
+import hearsay.ui.model.work.Entry.Place;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,7 +80,7 @@ class CoursePanelTest {
     var last = Course.TOPICS.getLast();
     lab.run(
         () -> {
-          lab.viewModel().activity().changeStudy(it -> it.at(new Place(last.id(), "TRY", "")));
+          lab.viewModel().work().add(new Place(last.id(), "TRY", ""));
           lab.viewModel().lessons().choose();
         });
 

@@ -10,7 +10,7 @@ import hearsay.teach.practice.Slip;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Practice;
-import hearsay.ui.model.settings.SavedProblem;
+import hearsay.ui.model.work.SavedProblem;
 import hearsay.ui.shell.presenter.Desktop;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +63,11 @@ class PracticeOnScreenTest {
 
     untilFocused("#practice-continue");
     lab.run(practice()::check);
-    assertThat(lab.onFx(() -> lab.viewModel().activity().toSettings().solvedProblems()))
+    assertThat(
+            lab.onFx(() -> lab.viewModel().work().get())
+                .problems()
+                .filter(SavedProblem::isSolvedUnaided))
+        .map(SavedProblem::problem)
         .containsExactly("lamport easy 1");
     assertThat(lab.now().operations().value()).as("digits update no node").isZero();
     lab.robot().type(KeyCode.ENTER);
@@ -107,10 +111,10 @@ class PracticeOnScreenTest {
   }
 
   @Test
-  void lastProblemReopensFromTheSettingsAndASeedCanBeTyped() {
-    var saved = new SavedProblem("fifo", "easy", "Ayşe", List.of("1 0 0"), true, false);
-    var activity = lab.viewModel().activity();
-    lab.run(() -> activity.addRecentProblem(saved));
+  void lastProblemReopensFromTheStoreAndASeedCanBeTyped() {
+    var saved = new SavedProblem("a", "fifo", "easy", "Ayşe", List.of("1 0 0"), true, false);
+    var work = lab.viewModel().work();
+    lab.run(() -> work.add(saved));
 
     lab.run(practice()::open);
 
@@ -123,9 +127,9 @@ class PracticeOnScreenTest {
     lab.robot().write("7");
     assertThat(lab.onFx(() -> practice().attemptProperty().get().handout().problem()))
         .isEqualTo(Problem.of(Topic.FIFO, Difficulty.EASY, "exam-2"));
-    assertThat(lab.onFx(() -> activity.toSettings().recentProblems()))
+    assertThat(lab.onFx(work::get).problems())
         .map(it -> it.seed() + ": " + it.answers().getFirst() + ", " + it.isHelped())
-        .containsExactly("exam-2: 7, false", "Ayşe: 1 0 0, true");
+        .startsWith("exam-2: 7, false", "Ayşe: 1 0 0, true");
   }
 
   @Test

@@ -9,7 +9,6 @@ import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.SavedStudy;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.settings.WindowPreset;
 import java.io.IOException;
@@ -43,7 +42,7 @@ class SavedSettingsTest {
         {"start": {"level": "EXPERT", "isDark": true, "cluster": {"count": 2}},
          "looks": {"scale": 1.5, "language": "de"},
          "panes": {"isBottomShown": false, "rightWidth": 500, "bottomTab": 3, "filters": {"f": "n1"}},
-         "activity": {"completedLessons": ["last-ticket"]}}
+         "activity": {"completedLessons": ["last-ticket"], "followedHints": ["cut"], "courseTab": "present"}}
         """);
     saved = stored();
     preset = Files.writeString(directory.resolve("a.preset"), "inspector: no\ntab: values\n");
@@ -64,8 +63,8 @@ class SavedSettingsTest {
     assertThat(lab.appearance().chosenDark()).isNull();
     assertThat(lab.panes().bottomProperty().get()).isTrue();
     assertThat(lab.appearance().languageProperty().get()).isEqualTo("de");
-    assertThat(lab.activity().completedLessons()).containsExactly("last-ticket");
-    assertOnlyProgressIsSaved(window);
+    assertThat(lab.work().get().hasCompleted("last-ticket")).isTrue();
+    assertOnlyActivityIsSaved(window);
   }
 
   @Test
@@ -86,7 +85,7 @@ class SavedSettingsTest {
     var look = new LabOptions.Look(true, true, WindowPreset.read(preset));
     var level = DetailLevel.EXPLORE;
 
-    assertOnlyProgressIsSaved(
+    assertOnlyActivityIsSaved(
         open(
             new LabOptions(
                 LabOptions.Setup.of(3, null, null, 7L),
@@ -109,7 +108,7 @@ class SavedSettingsTest {
               lab.pulse(System.nanoTime());
               return !lab.panes().rightProperty().get();
             });
-    assertOnlyProgressIsSaved(window);
+    assertOnlyActivityIsSaved(window);
 
     lab.panes().showBottomTab(2);
     save(window);
@@ -123,9 +122,9 @@ class SavedSettingsTest {
     var first = open(LabOptions.NONE);
     var second = open(LabOptions.NONE);
     first.viewModel().appearance().scaleProperty().set(2);
-    first.viewModel().activity().completedLessons().add("one-way");
+    first.viewModel().activity().followedHints().add("one-way");
     first.viewModel().activity().addRecentFile(directory.resolve("a"));
-    second.viewModel().activity().completedLessons().add("rumour");
+    second.viewModel().activity().followedHints().add("rumour");
     second.viewModel().activity().addRecentFile(directory.resolve("b"));
 
     save(first);
@@ -133,8 +132,8 @@ class SavedSettingsTest {
 
     assertThat(stored().looks().scale()).isEqualTo(2);
     assertThat(stored().panes().filters()).containsOnlyKeys("f");
-    assertThat(stored().activity().completedLessons())
-        .containsExactlyInAnyOrder("last-ticket", "one-way", "rumour");
+    assertThat(stored().activity().followedHints())
+        .containsExactlyInAnyOrder("cut", "one-way", "rumour");
     assertThat(stored().activity().recentFiles())
         .containsExactly(directory.resolve("b").toString(), directory.resolve("a").toString());
   }
@@ -145,7 +144,7 @@ class SavedSettingsTest {
         .parallel()
         .forEach(i -> update(LabSettings.DEFAULT, activity(List.of(), List.of("l" + i))));
 
-    assertThat(stored().activity().completedLessons()).hasSize(21);
+    assertThat(stored().activity().followedHints()).hasSize(21);
   }
 
   @Test
@@ -166,16 +165,15 @@ class SavedSettingsTest {
     assertThat(file.path()).hasContent("{half edited");
   }
 
-  private void assertOnlyProgressIsSaved(StartedLab window) {
-    window.viewModel().activity().completedLessons().add("rumour");
+  private void assertOnlyActivityIsSaved(StartedLab window) {
+    window.viewModel().activity().followedHints().add("rumour");
     save(window);
 
     assertThat(stored()).usingRecursiveComparison().ignoringFields("activity").isEqualTo(saved);
-    assertThat(stored().activity().completedLessons())
-        .containsExactlyInAnyOrder("last-ticket", "rumour");
+    assertThat(stored().activity().followedHints()).containsExactlyInAnyOrder("cut", "rumour");
   }
 
-  private static LabSettings activity(List<String> files, List<String> lessons) {
+  private static LabSettings activity(List<String> files, List<String> hints) {
     var base = LabSettings.DEFAULT;
     return new LabSettings(
         base.start(),
@@ -184,15 +182,7 @@ class SavedSettingsTest {
         false,
         false,
         null,
-        new LabSettings.Activity(
-            files,
-            lessons,
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            SavedStudy.NONE));
+        new LabSettings.Activity(files, hints, ""));
   }
 
   private StartedLab open(LabOptions options) throws IOException {

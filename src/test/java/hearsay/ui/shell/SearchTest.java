@@ -58,9 +58,9 @@ class SearchTest {
 
     lab.robot().type(KeyCode.ENTER);
 
-    var activity = lab.viewModel().sessions().activity();
-    lab.until(() -> activity.study().place().topic().equals("vector"));
-    assertThat(lab.onFx(() -> activity.study().place().part())).isEqualTo(Part.WATCH.name());
+    var work = lab.viewModel().work();
+    lab.until(() -> work.get().place().topic().equals("vector"));
+    assertThat(lab.onFx(() -> work.get().place().part())).isEqualTo(Part.WATCH.name());
   }
 
   /// Searches for a title, and waits until the lessons have been read and it is the best match.

@@ -28,7 +28,9 @@ public final class LessonFile {
   /// A parsed lesson and its problems in file order. `lesson` is empty if any problem is fatal.
   ///
   /// @param nextSeed the seed of the variant in which every variable has its next value
-  public record Result(Optional<Lesson> lesson, List<Problem> problems, long nextSeed) {
+  /// @param text the YAML; empty if it could not be read
+  public record Result(
+      Optional<Lesson> lesson, List<Problem> problems, long nextSeed, String text) {
     public Result {
       problems = List.copyOf(problems);
     }
@@ -38,7 +40,7 @@ public final class LessonFile {
     try {
       return read(text(file), file.toString(), seed);
     } catch (IOException unreadable) {
-      return new Result(Optional.empty(), List.of(unreadable(file, unreadable)), seed);
+      return new Result(Optional.empty(), List.of(unreadable(file, unreadable)), seed, "");
     }
   }
 
@@ -94,9 +96,11 @@ public final class LessonFile {
   }
 
   /// A best-effort parse result, whose lesson may be incomplete if there were errors.
-  record Attempt(ParseContext context, Optional<Lesson> lesson, long variants, long nextSeed) {
+  record Attempt(
+      ParseContext context, Optional<Lesson> lesson, long variants, long nextSeed, String text) {
     Result result() {
-      return new Result(lesson.filter(_ -> !context.hasFailed()), context.problems(), nextSeed);
+      return new Result(
+          lesson.filter(_ -> !context.hasFailed()), context.problems(), nextSeed, text);
     }
   }
 
@@ -114,7 +118,8 @@ public final class LessonFile {
         context,
         lesson,
         reader.map(LessonReader::variants).orElse(1L),
-        reader.map(it -> it.nextSeed(seed)).orElse(seed));
+        reader.map(it -> it.nextSeed(seed)).orElse(seed),
+        text);
   }
 
   private static void check(Lesson lesson, boolean asksForLog, ParseContext context) {

@@ -126,9 +126,13 @@ public final class LessonLibrary {
         .replaceAll("[^\\p{Lu}\\p{Lo}\\p{N}/\\\\]", "");
   }
 
+  /// Returns a lesson's YAML, or empty if the ID is unknown.
+  public Optional<String> text(String id) {
+    return Optional.ofNullable(texts.get(id));
+  }
+
   /// Returns the variant of a lesson that the seed selects, or empty if the ID is unknown.
   public Optional<LessonFile.Result> find(String id, long seed) {
-    return Optional.ofNullable(texts.get(id))
-        .map(text -> LessonFile.read(text, id + LessonFile.EXTENSION, seed));
+    return text(id).map(text -> LessonFile.read(text, id + LessonFile.EXTENSION, seed));
   }
 }

@@ -2,8 +2,6 @@ package hearsay.teach.lesson.grade;
 
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.SavedAnswers.Work;
-import hearsay.teach.lesson.play.PageVisit;
-import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +16,6 @@ import java.util.List;
 public record Score(int total, List<Integer> missedPages, boolean hasSkips, boolean isReview) {
   public Score {
     missedPages = List.copyOf(missedPages);
-  }
-
-  /// Scores a complete attempt at the whole lesson.
-  public static Score of(Lesson lesson, List<PageVisit> visits) {
-    return of(lesson, new Progress(visits.size(), Phase.FINISHED, visits, false, false));
   }
 
   /// Scores the asked pages of an attempt that [is complete][Progress#isComplete].

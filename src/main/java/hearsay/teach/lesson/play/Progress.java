@@ -126,22 +126,6 @@ public record Progress(
         || (phase.isDone() && askedAfter(visits.size() - 1, lesson) == lesson.pages().size());
   }
 
-  /// Whether the student has answered a question, or done a task without *Show me* or *Skip*.
-  public boolean hasOwnWork(Lesson lesson) {
-    for (int page = 0; page < visits.size(); page++) {
-      var visit = visits.get(page);
-      boolean isTaskDone =
-          isAsked(page)
-              && lesson.pages().get(page).task() instanceof Task.Turn
-              && (page < pagesCompleted() || phase.isDone());
-      if (visit.answer() != null
-          || (isTaskDone && !visit.isSolutionShown() && !visit.isSkipped())) {
-        return true;
-      }
-    }
-    return false;
-  }
-
   public boolean hasTaskLeft(Lesson lesson) {
     return !isComplete(lesson) && tasksLeft(lesson).findAny().isPresent();
   }

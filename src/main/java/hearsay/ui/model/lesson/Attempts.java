@@ -1,77 +1,57 @@
 package hearsay.ui.model.lesson;
 
-import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
-import hearsay.teach.lesson.grade.LessonHash;
-import hearsay.teach.lesson.play.Phase;
+import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Progress;
-import hearsay.ui.model.settings.SavedAttempt;
-import hearsay.ui.model.settings.SavedAttempt.Seed;
-import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.Entry.LessonText;
+import hearsay.ui.model.work.SavedAttempt;
+import hearsay.ui.model.work.SavedAttempt.Seed;
+import hearsay.ui.model.work.SavedPages;
+import hearsay.ui.model.work.Work;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the attempts at lessons in the settings, and decides which one a lesson continues. A
-/// lesson is named by its key: the ID of a bundled lesson, or the absolute path of a file.
-/// Application thread only.
+/// Decides which attempt a lesson continues. A lesson is named by its key: the ID of a bundled
+/// lesson, or the absolute path of a file.
 ///
-/// A new attempt takes the place of earlier answers only once it has an answer of its own. Until
-/// then, opening the lesson returns to the earlier ones, so that a stray press loses no homework.
-public final class Attempts {
+/// A lesson opens with the answers that were last worked on. So a new attempt takes their place
+/// only once it has an answer of its own, and a stray press hides no homework.
+///
+/// @param assigned the value of `--seed`, if it was given
+public record Attempts(Work work, @Nullable Seed assigned) {
   /// A lesson file with a kept attempt.
   public record KeptFile(String key, String title) {}
 
-  /// Why a lesson is being opened.
-  enum Way {
-    RESUME,
-    RETAKE
-  }
-
-  /// The variant of a lesson to load.
+  /// Where a lesson begins.
   ///
-  /// @param movesOn whether the variant after that of `seed` is wanted
-  record Variant(Seed seed, boolean movesOn) {
-    static Variant after(Seed seed) {
-      return new Variant(seed, !seed.isAssigned());
+  /// @param checkpoint null for the first page
+  /// @param continued the attempt from which that comes
+  /// @param hidesAnswers whether the lesson has changed, so that it cannot show the last answers
+  record Start(
+      Seed seed,
+      @Nullable Progress checkpoint,
+      @Nullable SavedAttempt continued,
+      boolean hidesAnswers) {
+    Start(Seed seed, @Nullable Progress checkpoint, @Nullable SavedAttempt continued) {
+      this(seed, checkpoint, continued, false);
+    }
+
+    static Start fresh(Seed seed) {
+      return new Start(seed, null, null);
     }
   }
 
-  private final UserActivity activity;
-
-  /// The value of `--seed`, if it was given.
-  private @Nullable Seed assigned;
-
-  /// What the settings hold of the open attempt.
-  private @Nullable SavedAttempt open;
-
-  /// The answers that the open lesson had when it was opened.
-  private @Nullable SavedAttempt earlier;
-
-  Attempts(UserActivity activity) {
-    this.activity = activity;
-  }
+  /// The variants of a lesson by seed. Reading one may block.
+  interface Variants extends LongFunction<LessonFile.Result> {}
 
   /// Returns the key of a lesson file.
   public static String key(Path file) {
     return file.toAbsolutePath().normalize().toString();
-  }
-
-  static boolean isFile(String key) {
-    return key.contains("/") || key.contains("\\");
-  }
-
-  /// Gives every lesson the variant of this seed, or a random variant if it is null.
-  void assign(@Nullable Seed seed) {
-    assigned = seed;
-  }
-
-  /// Returns the seed for a lesson that has no attempt.
-  Seed firstSeed() {
-    return seed(System.nanoTime());
   }
 
   /// Returns the assigned seed, or else `value`.
@@ -79,126 +59,118 @@ public final class Attempts {
     return assigned == null ? Seed.of(value) : assigned;
   }
 
-  /// Returns the attempts that this window may continue, the newest first and a damaged one last.
-  private Stream<SavedAttempt> all(String key) {
-    return activity.attempts().stream()
-        .filter(it -> it.key().equals(key))
-        .filter(it -> assigned == null || it.isDamaged() || it.seed().isSameAssignment(assigned))
-        .sorted(Comparator.comparing(SavedAttempt::isDamaged));
+  /// Returns this window's attempts at the whole lesson, the newest first. Without `--seed`, they
+  /// are those for the assignment that was opened last.
+  private List<SavedAttempt> own(String key) {
+    var whole = work.attempts(key).filter(SavedAttempt::isWhole).toList();
+    return whole.stream()
+        .filter(
+            it -> it.seed().isSameAssignment(assigned == null ? whole.getFirst().seed() : assigned))
+        .toList();
   }
 
-  private Optional<SavedAttempt> withAnswers(String key, Seed seed) {
-    return all(key).filter(it -> it.hasOwnWork() && it.seed().isSameAssignment(seed)).findFirst();
+  /// Returns this window's attempts that have answers, the last one worked on first.
+  Stream<SavedAttempt> answered(String key) {
+    return work.answered(key).filter(own(key)::contains);
   }
 
-  /// Returns the attempt to continue. One that was only presented to its end is not continued, and
-  /// a retake continues only an earlier retake that has no answer yet.
-  Optional<SavedAttempt> toContinue(String key, Way way) {
-    return all(key)
+  /// One that was only presented to its end is not continued.
+  private Stream<SavedAttempt> begun(String key) {
+    return own(key).stream().limit(1).filter(it -> !it.hasWork() && !it.isFinished());
+  }
+
+  /// Returns where a lesson was left, which may be its summary.
+  ///
+  /// @param firstSeed the seed for a lesson that has no attempt
+  Start resume(String key, long firstSeed, Variants variants) {
+    return firstFitting(answered(key), variants)
+        .orElseGet(() -> withoutAnswers(key, firstSeed, variants));
+  }
+
+  private Start withoutAnswers(String key, long firstSeed, Variants variants) {
+    var start =
+        firstFitting(begun(key), variants)
+            .or(() -> own(key).stream().findFirst().map(last -> after(last.seed(), variants)))
+            .orElseGet(() -> Start.fresh(seed(firstSeed)));
+    return new Start(
+        start.seed, start.checkpoint, start.continued, answered(key).findAny().isPresent());
+  }
+
+  /// Returns the start of a new attempt in the next variant, unless the variant is assigned.
+  Start after(Seed last, Variants variants) {
+    return Start.fresh(last.isAssigned() ? last : seed(variants.apply(last.value()).nextSeed()));
+  }
+
+  /// Returns where the review of a lesson's missed pages begins, or where it was left. If the
+  /// lesson has changed, those pages mean nothing, and it is taken whole.
+  Start review(String key, long firstSeed, Variants variants) {
+    var missed = work.toReview(key);
+    if (missed.isEmpty()) {
+      return resume(key, firstSeed, variants);
+    }
+    var last = missed.get();
+    if (continuing(last, variants).isEmpty()) {
+      return withoutAnswers(key, firstSeed, variants);
+    }
+    var pages = last.missedPages();
+    var begun =
+        work.attempts(key)
+            .takeWhile(it -> !it.equals(last))
+            .filter(it -> it.review().equals(pages) && !it.isFinished());
+    var next = Seed.of(variants.apply(last.seed().value()).nextSeed());
+    return firstFitting(begun, variants).orElse(new Start(next, Progress.reviewOf(pages), null));
+  }
+
+  private static Optional<Start> firstFitting(Stream<SavedAttempt> attempts, Variants variants) {
+    return attempts.flatMap(it -> continuing(it, variants).stream()).findFirst();
+  }
+
+  /// Returns where an attempt was left; empty if the lesson now asks or does something else.
+  static Optional<Start> continuing(SavedAttempt attempt, Variants variants) {
+    return variants
+        .apply(attempt.seed().value())
+        .lesson()
+        .flatMap(lesson -> SavedPages.read(attempt, lesson))
+        .map(checkpoint -> new Start(attempt.seed(), checkpoint, attempt));
+  }
+
+  /// Returns the YAML with which an attempt was made, if it is stored.
+  Optional<String> text(SavedAttempt attempt) {
+    return work.find(attempt.version().text(), LessonText.class).map(LessonText::text);
+  }
+
+  /// Returns the title of a lesson that has been begun but not finished.
+  public Optional<String> unfinishedTitle(String key) {
+    return Stream.concat(answered(key), begun(key))
         .findFirst()
-        .flatMap(
-            newest -> {
-              var answered = withAnswers(key, newest.seed());
-              var unanswered = Optional.of(newest).filter(it -> !it.hasOwnWork());
-              var begun = unanswered.filter(it -> !it.isFinished());
-              return switch (way) {
-                case RESUME -> answered.or(() -> begun);
-                case RETAKE -> begun.filter(it -> answered.isPresent() || it.isDamaged());
-              };
-            });
-  }
-
-  Variant variant(String key, Way way) {
-    return toContinue(key, way)
-        .filter(it -> !it.isDamaged())
-        .map(it -> new Variant(it.seed(), false))
-        .or(() -> lastSeed(key).map(Variant::after))
-        .orElseGet(() -> new Variant(firstSeed(), false));
-  }
-
-  /// Returns the seed of the newest attempt.
-  Optional<Seed> lastSeed(String key) {
-    return all(key).filter(it -> !it.isDamaged()).findFirst().map(SavedAttempt::seed);
-  }
-
-  /// Returns the title of a lesson that has been begun but not finished. It reads no file.
-  Optional<String> unfinishedTitle(String key) {
-    return toContinue(key, Way.RESUME)
-        .filter(it -> !it.isFinished() && !it.isDamaged())
+        .filter(it -> !it.isFinished())
         .map(Attempts::title);
   }
 
-  /// Returns the lesson files that have an attempt, the most recent first. It reads no file.
+  /// Returns the lesson files that have an attempt, the most recent first.
   public List<KeptFile> files() {
-    return activity.attempts().stream()
+    return work.attempts()
         .map(SavedAttempt::key)
-        .filter(Attempts::isFile)
+        .filter(SavedAttempt::isFile)
         .distinct()
-        .flatMap(key -> all(key).filter(it -> !it.isDamaged()).limit(1))
+        .flatMap(key -> own(key).stream().limit(1))
         .map(it -> new KeptFile(it.key(), title(it)))
         .toList();
   }
 
-  private static String title(SavedAttempt attempt) {
-    var english = attempt.title().getOrDefault(LocalizedText.ENGLISH, attempt.key());
-    return attempt.title().getOrDefault(Lessons.language(), english);
+  /// Returns the latest answers to each version of a lesson but the one that was opened last.
+  public List<SavedAttempt> atEarlierVersions() {
+    var seen = new HashSet<List<String>>();
+    return work.distinctAnswered().stream()
+        .filter(it -> own(it.key()).contains(it) && text(it).isPresent())
+        .filter(it -> !it.version().text().equals(own(it.key()).getFirst().version().text()))
+        .filter(it -> seen.add(List.of(it.key(), it.version().text())))
+        .toList();
   }
 
-  /// Returns the checkpoint of an attempt, or drops the attempt if it does not fit the lesson.
-  Optional<Progress> restore(SavedAttempt saved, Lesson lesson) {
-    var checkpoint = SavedPages.read(saved, lesson);
-    if (checkpoint.isEmpty()) {
-      activity.removeAttempt(saved);
-    }
-    return checkpoint;
-  }
-
-  /// Notes that a lesson has been opened, and returns whether it has earlier answers.
-  boolean begin(String key, Seed seed, @Nullable SavedAttempt continued) {
-    open = continued;
-    earlier = withAnswers(key, seed).orElse(null);
-    return earlier != null;
-  }
-
-  /// What the settings hold of the open attempt.
-  Optional<SavedAttempt> open() {
-    return Optional.ofNullable(open);
-  }
-
-  /// Stores the open attempt as the newest.
-  void keep(String key, Seed seed, Lesson lesson, Progress checkpoint) {
-    var next =
-        new SavedAttempt(
-            key,
-            lesson.title().byLanguage(),
-            seed,
-            LessonHash.of(lesson),
-            checkpoint.phase() == Phase.FINISHED,
-            checkpoint.hasOwnWork(lesson),
-            checkpoint.visits().stream().map(SavedPages::of).toList());
-    if (!next.equals(open)) {
-      open = next;
-      activity.addAttempt(next);
-    }
-  }
-
-  /// Takes back an attempt in which a class votes, because it is nobody's. One in which somebody
-  /// has answered stays as it was before the vote.
-  void withdraw() {
-    var shown = open;
-    if (shown != null && shown.pages().stream().allMatch(page -> page.answer() == null)) {
-      open = null;
-      activity.removeAttempt(shown);
-      Optional.ofNullable(earlier).ifPresent(activity::addAttempt);
-    }
-  }
-
-  void forget() {
-    open = null;
-    earlier = null;
-    if (assigned != null && !assigned.typed().isEmpty()) {
-      assigned = null; // it names the student
-    }
-    activity.attempts().forEach(activity::removeAttempt);
+  public static String title(SavedAttempt attempt) {
+    var titles = attempt.version().title();
+    return titles.getOrDefault(
+        Lessons.language(), titles.getOrDefault(LocalizedText.ENGLISH, attempt.key()));
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.ui.model.lesson;
 
 import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.StudentWork;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,14 +30,18 @@ public final class CourseContents {
   private final ReadOnlyObjectWrapper<Map<Path, String>> titles =
       new ReadOnlyObjectWrapper<>(Map.of());
 
-  CourseContents(UserActivity activity, LessonLoader loader) {
+  CourseContents(UserActivity activity, StudentWork work, LessonLoader loader) {
     this.activity = activity;
     this.loader = loader;
-    int saved = TABS.indexOf(activity.study().tab());
-    boolean hasProgress =
-        !activity.completedLessons().isEmpty() || activity.recentProblems().findAny().isPresent();
-    tab.set(saved >= 0 ? saved : hasProgress ? STUDY_TAB : PRESENT_TAB);
-    tab.subscribe((_, now) -> activity.changeStudy(it -> it.withTab(TABS.get(now.intValue()))));
+    tab.set(Math.max(PRESENT_TAB, TABS.indexOf(activity.courseTabProperty().get())));
+    tab.subscribe((_, now) -> activity.courseTabProperty().set(TABS.get(now.intValue())));
+    work.property()
+        .subscribe(
+            (_, now) -> {
+              if (activity.courseTabProperty().get().isEmpty() && now.hasAny()) {
+                tab.set(STUDY_TAB);
+              }
+            });
   }
 
   /// The tab last used, even before this launch.

@@ -3,14 +3,17 @@ package hearsay.ui.model.lesson;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.ui.model.session.Sessions;
-import hearsay.ui.model.settings.SavedAttempt.Seed;
+import hearsay.ui.model.work.SavedAttempt.Seed;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
 
-/// View model of *Save my answers*, which writes the file that a student hands in. Application
-/// thread only.
+/// View model of *Save my answers* and *Save my progress*, which write the files that a student
+/// hands in. Application thread only.
 public final class HandIn {
+  private static final int MAX_NAME_CHARS = 50;
+
   private final StringProperty student = new SimpleStringProperty("");
 
   private Seed seed = Seed.of(0);
@@ -55,6 +58,17 @@ public final class HandIn {
 
   public static String fileName(Lesson lesson) {
     return lesson.id() + "-answers.txt";
+  }
+
+  /// Returns a name for the file of *Save my progress* that every system allows.
+  public String progressFileName() {
+    var name = student.get().replaceAll("[^\\p{L}\\p{M}\\p{N}'-]+", " ").strip();
+    var shortened =
+        name.codePoints()
+            .limit(MAX_NAME_CHARS)
+            .mapToObj(Character::toString)
+            .collect(Collectors.joining());
+    return (name.isEmpty() ? "" : shortened + " - ") + "Hearsay progress.txt";
   }
 
   /// Sets what else must forget the student's name when all progress is forgotten.

@@ -11,9 +11,12 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.file.Problem;
+import hearsay.ui.model.lesson.Attempts.Start;
+import hearsay.ui.model.lesson.Attempts.Variants;
 import hearsay.ui.model.message.Notice;
-import hearsay.ui.model.settings.SavedAttempt.Seed;
 import hearsay.ui.model.task.BackgroundWork;
+import hearsay.ui.model.work.SavedAttempt;
+import hearsay.ui.model.work.SavedAttempt.Seed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,22 +25,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A background loader for built-in lessons and lesson files. Application thread only.
 final class LessonLoader {
   private static final Texts TEXTS = Texts.of(LessonLoader.class);
 
-  /// One variant of the lesson with a key.
+  /// One variant of the lesson with a key, and where it begins.
   ///
-  /// @param watch the poller of a lesson file; null for a bundled lesson
-  record Loaded(String key, Seed seed, Lesson lesson, @Nullable LessonWatch watch) {
-    Loaded with(Lesson revised) {
-      return new Loaded(key, seed, revised, watch);
+  /// @param text its YAML; empty for a lesson that was passed in, and so has no other variants
+  /// @param watch the poller of a lesson file; null if there is none to follow
+  record Loaded(String key, Start start, Lesson lesson, String text, @Nullable LessonWatch watch) {
+    Seed seed() {
+      return start.seed();
+    }
+
+    Loaded from(Start next) {
+      return new Loaded(key, next, lesson, text, watch);
     }
   }
-
-  private record Read(LessonFile.Result result, @Nullable LessonWatch watch) {}
 
   private final BackgroundWork reading = new BackgroundWork();
   private final RunController run;
@@ -50,23 +57,45 @@ final class LessonLoader {
 
   /// Loads the lesson with a key as a press, so that later presses see what `found` has done. If
   /// there is no such valid lesson, this is reported and `otherwise` runs.
-  void load(String key, Attempts.Variant variant, Consumer<Loaded> found, Runnable otherwise) {
-    reading.add(
-        TEXTS.get("lessons.reading"),
+  ///
+  /// @param choice runs in the background
+  void load(
+      String key, Function<Variants, Start> choice, Consumer<Loaded> found, Runnable otherwise) {
+    press(
         _ -> {
-          var first = read(key, variant.seed().value());
-          var seed = variant.movesOn() ? Seed.of(first.result.nextSeed()) : variant.seed();
-          var read = variant.movesOn() ? read(key, seed.value()) : first;
-          var lesson = read.result.lesson();
-          if (lesson.isPresent()) {
-            return () -> found.accept(new Loaded(key, seed, lesson.get(), read.watch));
+          var variants = variants(key);
+          var start = choice.apply(variants);
+          var read = variants.apply(start.seed().value());
+          var watch = watch(key, start.seed());
+          if (read.lesson().isPresent()) {
+            return () ->
+                found.accept(new Loaded(key, start, read.lesson().get(), read.text(), watch));
           }
-          var notice = refusal(key, read.result.problems());
+          var notice = refusal(key, read.problems());
           return () -> {
             notice.ifPresent(onError);
             otherwise.run();
           };
         },
+        otherwise);
+  }
+
+  /// Like [#load], for an attempt and the YAML with which it was made.
+  void loadEarlier(SavedAttempt attempt, String text, Consumer<Loaded> found) {
+    press(
+        _ -> {
+          var read = LessonFile.read(text, attempt.key(), attempt.seed().value());
+          var start = Attempts.continuing(attempt, _ -> read).orElseThrow();
+          var lesson = read.lesson().orElseThrow();
+          return () -> found.accept(new Loaded(attempt.key(), start, lesson, text, null));
+        },
+        () -> {});
+  }
+
+  private void press(BackgroundWork.Task task, Runnable otherwise) {
+    reading.add(
+        TEXTS.get("lessons.reading"),
+        task,
         failure -> {
           failed(failure);
           otherwise.run();
@@ -74,17 +103,23 @@ final class LessonLoader {
     reading.keepOrder(run);
   }
 
-  private static Read read(String key, long seed) {
-    if (Attempts.isFile(key)) {
-      var watch = new LessonWatch(Path.of(key), seed);
-      return new Read(watch.read(), watch);
+  static @Nullable LessonWatch watch(String key, Seed seed) {
+    return SavedAttempt.isFile(key) ? new LessonWatch(Path.of(key), seed.value()).stamped() : null;
+  }
+
+  /// Returns the variants of a lesson as it is now. It blocks, and reads each variant once.
+  static Variants variants(String key) {
+    var read = new HashMap<Long, LessonFile.Result>();
+    if (SavedAttempt.isFile(key)) {
+      return seed -> read.computeIfAbsent(seed, _ -> LessonFile.read(Path.of(key), seed));
     }
-    var none = new LessonFile.Result(Optional.empty(), List.of(), seed);
-    return new Read(LessonLibrary.open().find(key, seed).orElse(none), null);
+    var text = LessonLibrary.open().text(key).orElse("");
+    return seed ->
+        read.computeIfAbsent(seed, _ -> LessonFile.read(text, key + LessonFile.EXTENSION, seed));
   }
 
   private static Optional<Notice> refusal(String key, List<Problem> problems) {
-    if (Attempts.isFile(key) && Files.notExists(Path.of(key))) {
+    if (SavedAttempt.isFile(key) && Files.notExists(Path.of(key))) {
       return Optional.of(
           Notice.warning(
               TEXTS.phrase("lesson.gone", new ProcessNames.Verbatim(key)),

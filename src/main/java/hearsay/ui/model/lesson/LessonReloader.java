@@ -43,7 +43,7 @@ public final class LessonReloader {
 
   /// Returns a new version of the lesson, if there is one. Stops watching when the lesson ends.
   @SuppressWarnings("ReferenceEquality") // an equal lesson may come from another source
-  Optional<Lesson> onFrame(long nanos, View view) {
+  Optional<Result> onFrame(long nanos, View view) {
     if (watch == null) {
       return Optional.empty();
     }
@@ -59,8 +59,7 @@ public final class LessonReloader {
     }
     var read = view instanceof View.Playing ? watch.onFrame(nanos) : Optional.<Result>empty();
     read.ifPresent(result -> problems.set(result.problems()));
-    var next = read.flatMap(Result::lesson);
-    next.ifPresent(version -> lesson = version);
-    return next;
+    read.flatMap(Result::lesson).ifPresent(version -> lesson = version);
+    return read.filter(result -> result.lesson().isPresent());
   }
 }

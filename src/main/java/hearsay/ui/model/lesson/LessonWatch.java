@@ -39,10 +39,10 @@ final class LessonWatch implements AutoCloseable {
     return next;
   }
 
-  /// Reads the lesson file even if it is unchanged. Must not run on the application thread.
-  LessonFile.Result read() {
+  /// Notes the file as it is now, and returns this poller. Must not run on the application thread.
+  LessonWatch stamped() {
     stamp = readStamp();
-    return LessonFile.read(file, seed);
+    return this;
   }
 
   /// Reads the file's modification time and size, or returns null if the file is missing. Some
@@ -59,7 +59,8 @@ final class LessonWatch implements AutoCloseable {
     var before = stamp;
     var present = readStamp();
     if (before != null && present != null && !present.equals(before)) {
-      return Optional.of(read());
+      stamp = present;
+      return Optional.of(LessonFile.read(file, seed));
     }
     stamp = before == null ? present : before;
     return Optional.empty();

@@ -12,35 +12,34 @@ import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
+import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.LessonPlayer;
 import hearsay.teach.lesson.play.LessonStage;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.vote.VoteOptions;
-import hearsay.ui.model.lesson.Attempts.Variant;
-import hearsay.ui.model.lesson.Attempts.Way;
+import hearsay.ui.model.lesson.Attempts.Start;
+import hearsay.ui.model.lesson.Attempts.Variants;
 import hearsay.ui.model.lesson.LessonLoader.Loaded;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
+import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.LabSettings.LessonScore;
-import hearsay.ui.model.settings.SavedAttempt;
-import hearsay.ui.model.settings.SavedAttempt.Seed;
-import hearsay.ui.model.settings.SavedStudy.Place;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.work.SavedAttempt;
+import hearsay.ui.model.work.SavedAttempt.Seed;
+import hearsay.ui.model.work.StudentWork;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -81,9 +80,9 @@ public final class Lessons {
   private final LessonComparison comparison;
   private final Captions captions;
   private final StepCaption stepCaption;
-  private final UserActivity activity;
+  private final Notices notices;
+  private final StudentWork work;
   private final LessonLoader loader;
-  private final Attempts attempts;
   private final Confirmation confirmation;
   private final HandIn handIn = new HandIn();
   private final LessonStage stage;
@@ -116,8 +115,11 @@ public final class Lessons {
   /// The lesson that is starting or being played, which is null once it has been left.
   private @Nullable Loaded open;
 
-  /// Whether the open lesson was passed in, so that it has no other variants to load.
-  private boolean isGiven;
+  /// The value of `--seed`, if it was given.
+  private @Nullable Seed assigned;
+
+  /// Stores the attempt of the `player`.
+  private @Nullable AttemptKeeper keeper;
 
   /// The progress of the open lesson when it was last kept.
   private @Nullable Progress kept;
@@ -130,23 +132,24 @@ public final class Lessons {
       Captions captions,
       Notices notices,
       UserActivity activity,
+      StudentWork work,
       TopicScenes scenes) {
-    this.activity = activity;
+    this.notices = notices;
+    this.work = work;
     this.run = run;
     this.modes = modes;
     this.comparison = comparison;
     this.captions = captions;
     stepCaption = new StepCaption(captions);
     loader = new LessonLoader(run, notices::add);
-    attempts = new Attempts(activity);
     confirmation = choice.confirmation();
     stage = new LessonStage(run, this::onReset);
     this.choice = choice;
 
-    practice = new Practice(activity, modes);
-    contents = new CourseContents(activity, loader);
+    practice = new Practice(work, modes);
+    contents = new CourseContents(activity, work, loader);
     boxes = new LessonBoxes(stage::journal, this::commit);
-    study = new Study(this, scenes, activity, confirmation);
+    study = new Study(this, scenes, work, confirmation);
     modes.modeProperty().subscribe(this::follow);
   }
 
@@ -192,23 +195,13 @@ public final class Lessons {
     return Language.current().getLanguage();
   }
 
-  /// The IDs of the lessons of the [Course] that were played to the end.
-  public Set<String> completed() {
-    return Collections.unmodifiableSet(activity.completedLessons());
-  }
-
-  /// Returns the user's best score in a lesson of the [Course], if there is one.
-  public Optional<LessonScore> bestScore(String id) {
-    return Optional.ofNullable(activity.scores().get(id));
-  }
-
   /// Returns the score that a view shows: that of this attempt, on the summary page. A class that
   /// has voted gets none, because its votes are nobody's answers.
   public Optional<Score> score(View shown) {
     return shown instanceof View.Playing(var played, var progress)
             && progress.shownPage() == played.pages().size()
             && !votes.isInUse()
-        ? Optional.of(Score.of(played, progress.visits()))
+        ? Optional.of(Score.of(played, progress))
         : Optional.empty();
   }
 
@@ -217,67 +210,73 @@ public final class Lessons {
     return Optional.ofNullable(open).map(Loaded::key);
   }
 
-  /// Returns the title of the lesson with a [#key], if it has been begun but not finished. It reads
-  /// no file.
-  public Optional<String> unfinishedTitle(String key) {
-    return attempts.unfinishedTitle(key);
-  }
-
   /// Opens the lesson with a [#key] where it was left, which may be its summary.
   public void resume(String key) {
-    load(key, Way.RESUME, () -> {});
+    load(key, (attempts, variants) -> attempts.resume(key, System.nanoTime(), variants), () -> {});
   }
 
-  /// Starts a new attempt at the lesson with a [#key], in its next variant. A retake that was left
-  /// before its first answer is continued.
-  public void retake(String key) {
-    load(key, Way.RETAKE, () -> {});
+  /// Asks the missed pages of the lesson with a [#key] again, in its next variant.
+  public void review(String key) {
+    load(key, (attempts, variants) -> attempts.review(key, System.nanoTime(), variants), () -> {});
   }
 
-  /// Asks some pages of the lesson with a [#key] again, in its next variant.
-  ///
-  /// @param pages in order, and counted from 1
-  public void review(String key, List<Integer> pages) {
-    retake(key);
+  /// Opens an attempt with the version of its lesson that the student answered.
+  public void openEarlier(SavedAttempt attempt) {
+    run.submit(
+        () ->
+            attempts()
+                .text(attempt)
+                .ifPresent(text -> loader.loadEarlier(attempt, text, this::request)));
+  }
+
+  private void load(String key, BiFunction<Attempts, Variants, Start> choice, Runnable otherwise) {
     run.submit(
         () -> {
-          comparison.reset(pages.getFirst() - 1);
-          player = new LessonPlayer(lesson(), stage, pulseNanos, Progress.reviewOf(pages));
-          show();
+          var attempts = attempts();
+          loader.load(
+              key,
+              variants -> choice.apply(attempts, variants),
+              this::request,
+              () -> {
+                leadPast(key);
+                attempts
+                    .answered(key)
+                    .findFirst()
+                    .ifPresent(it -> offerEarlier("lesson.unopened", it));
+                otherwise.run();
+              });
         });
   }
 
-  private void load(String key, Way way, Runnable otherwise) {
-    run.submit(
-        () ->
-            loader.load(
-                key,
-                attempts.variant(key, way),
-                found -> request(() -> begin(found, false, () -> attempts.toContinue(key, way))),
-                () -> {
-                  leadPast(key);
-                  otherwise.run();
-                }));
-  }
-
-  /// *Continue* must not return to a lesson that cannot be opened. Its answers stay.
+  /// *Continue* must not return to a lesson that cannot be opened.
   private void leadPast(String key) {
-    var place = activity.study().place();
+    var place = work.get().place();
     if (place.otherLesson().equals(key)) {
-      activity.changeStudy(it -> it.at(new Place(place.topic(), place.part(), "")));
+      work.add(place.withOtherLesson(""));
     }
   }
 
-  /// Ends any lesson, forgets all answers and the student's name, and then runs `then`.
-  void forgetAnswers(Runnable then) {
+  /// Offers answers that the lesson as it is now cannot show.
+  private void offerEarlier(String why, SavedAttempt attempt) {
+    if (attempts().text(attempt).isPresent()) {
+      notices.add(
+          new Notice(
+              TEXTS.phrase(why),
+              TEXTS.phrase("lesson.earlier.open"),
+              () -> openEarlier(attempt),
+              true));
+    }
+  }
+
+  /// Ends any lesson without keeping it, and forgets the student's name.
+  void forget() {
+    keeper = null;
+    if (assigned != null && !assigned.typed().isEmpty()) {
+      assigned = null; // it names the student
+    }
+    handIn.forget();
+    answer.clear();
     close();
-    run.submit(
-        () -> {
-          attempts.forget();
-          handIn.forget();
-          answer.clear();
-          then.run();
-        });
   }
 
   /// Opens a lesson of the [Course] where it was left.
@@ -323,7 +322,7 @@ public final class Lessons {
   }
 
   public Attempts attempts() {
-    return attempts;
+    return new Attempts(work.get(), assigned);
   }
 
   public HandIn handIn() {
@@ -369,11 +368,12 @@ public final class Lessons {
     if (current == null) {
       return;
     }
-    Consumer<Loaded> start = found -> request(() -> begin(found, isGiven, Optional::empty));
-    if (isGiven) {
-      start.accept(current);
+    Runnable same = () -> request(current.from(Start.fresh(current.seed())));
+    if (current.text().isEmpty()) {
+      same.run();
     } else {
-      loader.load(current.key(), Variant.after(current.seed()), start, () -> start.accept(current));
+      var attempts = attempts();
+      loader.load(current.key(), it -> attempts.after(current.seed(), it), this::request, same);
     }
   }
 
@@ -384,8 +384,8 @@ public final class Lessons {
 
   /// A lesson ends the runner of a custom rule, and only the user may start one. So a built-in rule
   /// takes its place in the setup to return to.
-  private void request(Runnable start) {
-    modes.startLesson(() -> choice.builtIn().withManual(false), start);
+  private void request(Loaded wanted) {
+    modes.startLesson(() -> choice.builtIn().withManual(false), () -> begin(wanted));
   }
 
   /// Shows or hides the lesson pane. Hiding the pane ends a lesson only if no tasks remain.
@@ -424,7 +424,8 @@ public final class Lessons {
       close();
     } else if (isHidden && stage.isInvalidatedFor(lesson, progress)) {
       var same = requireNonNull(open);
-      request(() -> begin(same, isGiven, attempts::open));
+      var checkpoint = requireNonNull(player).checkpoint();
+      request(same.from(new Start(same.seed(), checkpoint, keeper == null ? null : keeper.kept())));
       run.submit(() -> captions.showText(TEXTS.phrase("lesson.meddled")));
     } else if (isHidden) {
       modes.setLessonHidden(false);
@@ -452,7 +453,7 @@ public final class Lessons {
     contents.load();
     loader.loadBuiltIn(
         Course.LESSONS,
-        attempts.firstSeed().value(),
+        attempts().seed(System.nanoTime()).value(),
         lessons ->
             run.submitStep(
                 () -> {
@@ -494,6 +495,7 @@ public final class Lessons {
   private void leave() {
     keep();
     kept = null;
+    keeper = null;
     stage.releaseTime();
     stepCaption.show(Optional.empty());
     draftPage = -1;
@@ -512,7 +514,7 @@ public final class Lessons {
 
   /// Like [#useSeed], for a seed that was derived from `typed`, such as a student's name.
   public void assign(long seed, String typed) {
-    attempts.assign(new Seed(seed, true, typed));
+    assigned = new Seed(seed, true, typed);
   }
 
   /// Opens the lesson in a file where it was left, or reports its errors.
@@ -522,25 +524,24 @@ public final class Lessons {
 
   /// Starts the cluster that a lesson needs, and then starts that lesson on its first page.
   public void start(Lesson wanted) {
-    var given = new Loaded(wanted.id(), attempts.firstSeed(), wanted, null);
-    request(() -> begin(given, true, Optional::empty));
+    var start = Start.fresh(attempts().seed(System.nanoTime()));
+    request(new Loaded(wanted.id(), start, wanted, "", null));
   }
 
-  /// Starts a lesson's cluster. `continued` is asked once the open attempt has been kept.
-  private void begin(Loaded wanted, boolean given, Supplier<Optional<SavedAttempt>> continued) {
-    enter(wanted, given);
+  /// Starts a lesson's cluster.
+  private void begin(Loaded wanted) {
+    enter(wanted);
     var lesson = wanted.lesson();
     long seed = modes.get().lesson().orElseThrow().previous().seed();
     choice.start(
         Scene.Kind.LESSON,
         lesson.setup().withSeed(lesson.clusterSeed(seed)).withManual(lesson.startsManual()),
-        () -> playNow(wanted, continued.get()));
+        () -> playNow(wanted));
   }
 
-  private void enter(Loaded wanted, boolean given) {
+  private void enter(Loaded wanted) {
     leave();
     open = wanted;
-    isGiven = given;
     handIn.setSeed(wanted.seed());
     show();
     if (wanted.watch() != null) {
@@ -554,49 +555,51 @@ public final class Lessons {
   }
 
   /// Opens the variant of a lesson that `seed` selected, on the running cluster, which must already
-  /// have its setup. If a kept attempt has another variant, that is opened instead.
+  /// have its setup. If a kept attempt has another variant, that is opened instead. It reads the
+  /// lesson again, so it is for use before the window opens.
   ///
   /// @param file null for a bundled lesson
   public void play(Lesson wanted, @Nullable Path file, long seed) {
     var key = file == null ? wanted.id() : Attempts.key(file);
-    var watch = file == null ? null : new LessonWatch(file, seed);
-    var first = new Loaded(key, attempts.seed(seed), wanted, watch);
+    var variants = LessonLoader.variants(key);
+    var start = attempts().resume(key, seed, variants);
+    boolean isSameVariant = start.seed().value() == seed;
+    var first =
+        new Loaded(
+            key, start, wanted, variants.apply(seed).text(), LessonLoader.watch(key, start.seed()));
     modes.startLesson(
         () -> LabSettings.DEFAULT.start().cluster().withSeed(run.settings().seed()),
         () -> {
-          enter(first, false);
-          if (attempts.lastSeed(key).filter(last -> last.value() != seed).isPresent()) {
-            load(key, Way.RESUME, this::close);
+          enter(first);
+          if (isSameVariant) {
+            playNow(first);
           } else {
-            playNow(first, attempts.toContinue(key, Way.RESUME));
+            load(key, (_, _) -> start, this::close);
           }
         });
   }
 
-  private void playNow(Loaded wanted, Optional<SavedAttempt> saved) {
-    var lesson = wanted.lesson();
-    // Another variant may have been begun while this one was loading, and must not be dropped.
-    var continued =
-        saved.filter(it -> it.isDamaged() || it.seed().value() == wanted.seed().value());
-    var checkpoint = continued.flatMap(it -> attempts.restore(it, lesson)).orElse(null);
-    boolean hasAnswers =
-        attempts.begin(
-            wanted.key(), wanted.seed(), checkpoint == null ? null : continued.orElseThrow());
-    if (checkpoint == null && continued.isPresent()) {
-      captions.showText(TEXTS.phrase("lesson.dropped"));
-    } else if (checkpoint != null && checkpoint.hasOwnWork(lesson)) {
+  private void playNow(Loaded wanted) {
+    var checkpoint = wanted.start().checkpoint();
+    var continued = wanted.start().continued();
+    var answered = attempts().answered(wanted.key()).findFirst();
+    open = wanted;
+    keeper = new AttemptKeeper(work, wanted, continued);
+    if (continued != null && continued.hasWork()) {
       captions.showText(TEXTS.phrase("lesson.continued"));
-    } else if (hasAnswers) {
+    } else if (answered.isPresent() && wanted.start().hidesAnswers()) {
+      offerEarlier("lesson.changed", answered.get());
+    } else if (answered.isPresent() && (checkpoint == null || checkpoint.review().isEmpty())) {
       captions.showText(TEXTS.phrase("lesson.earlier"));
     }
-    open = wanted;
     stage.markUnwatched();
     comparison.reset(checkpoint == null ? 0 : checkpoint.pagesCompleted());
-    player = new LessonPlayer(lesson, stage, pulseNanos, checkpoint);
+    player = new LessonPlayer(wanted.lesson(), stage, pulseNanos, checkpoint);
     show();
   }
 
   public void onFrame(long realNanos) {
+    work.onFrame(System.nanoTime());
     loader.onFrame();
     comparison.onFrame();
     votes.onFrame();
@@ -624,8 +627,11 @@ public final class Lessons {
   }
 
   /// Switches to a reloaded version of the lesson and continues from the displayed page.
-  private void revise(Lesson next) {
-    open = requireNonNull(open).with(next);
+  private void revise(LessonFile.Result read) {
+    var next = read.lesson().orElseThrow();
+    var before = requireNonNull(open);
+    open = new Loaded(before.key(), before.start(), next, read.text(), before.watch());
+    keeper = new AttemptKeeper(work, open, keeper == null ? null : keeper.kept());
     kept = null;
     answer.clear();
     votes.reset();
@@ -635,24 +641,26 @@ public final class Lessons {
 
   /// Keeps the attempt. The votes of a class are nobody's answers.
   private void keep() {
-    if (open == null || player == null) {
+    if (keeper == null || player == null) {
       return;
     }
     if (votes.isInUse()) {
       kept = null;
-      attempts.withdraw();
+      keeper.withdraw();
     } else if (!player.progress().equals(kept)) {
       kept = player.progress();
-      attempts.keep(open.key(), open.seed(), open.lesson(), player.checkpoint());
+      keeper.keep(player.checkpoint());
     }
   }
 
-  /// Keeps the attempt, and updates the pane.
+  /// Keeps the attempt, and updates the pane. A page waits until its answers have been saved.
   private void show() {
     keep();
     var mode = modes.get();
     if (player != null && mode.showsLesson()) {
-      showPage(player);
+      if (!work.isSaving() || !(view.get() instanceof View.Playing)) {
+        showPage(player);
+      }
       return;
     }
     var next =
@@ -680,12 +688,6 @@ public final class Lessons {
       }
       boxes.follow(next);
       view.set(next);
-      if (next.progress().isComplete(next.lesson())
-          && !votes.isInUse()
-          && key().filter(Course.LESSONS::contains).isPresent()) {
-        var score = Score.of(next.lesson(), next.progress().visits());
-        activity.addScore(new LessonScore(next.lesson().id(), score.points(), score.total()));
-      }
     }
   }
 

@@ -7,10 +7,10 @@ import hearsay.teach.practice.Marking;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Topic;
 import hearsay.ui.model.mode.ModeSwitch;
-import hearsay.ui.model.settings.SavedProblem;
-import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.task.BackgroundWork;
-import java.util.Collection;
+import hearsay.ui.model.work.Entry;
+import hearsay.ui.model.work.SavedProblem;
+import hearsay.ui.model.work.StudentWork;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -24,20 +24,20 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
 
 /// View model of practice: the open problem, what has been typed, and how many problems have been
-/// solved. The answers to generated problems are saved with the settings. Application thread only.
+/// solved. The answers to generated problems are stored. Application thread only.
 public final class Practice {
 
   /// A problem with the student's boxes.
   public record Attempt(Handout handout, TypedBoxes boxes) {}
 
-  private final UserActivity activity;
+  private final StudentWork stored;
   private final ModeSwitch modes;
   private final BackgroundWork work = new BackgroundWork();
   private final ReadOnlyObjectWrapper<@Nullable Attempt> attempt = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<@Nullable Marking> marking = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyStringWrapper failure = new ReadOnlyStringWrapper("");
   private Topic topic = Topic.LAMPORT;
-  private Difficulty difficulty = Difficulty.MEDIUM;
+  private Difficulty difficulty = Difficulty.EASY;
 
   /// The problems that [#another] shows before it draws random ones.
   private Iterator<Problem> series = Collections.emptyIterator();
@@ -46,12 +46,18 @@ public final class Practice {
   /// mistake in it.
   private boolean isHelped;
 
+  /// Names this opening of the problem in the store.
+  private String id = Entry.newId();
+
+  /// Whether the store has this opening as solved, which no later change takes back.
+  private boolean isClosed;
+
   /// Counts the requests for a problem, of which only the latest is shown.
   private int requests;
 
-  Practice(UserActivity activity, ModeSwitch modes) {
+  Practice(StudentWork stored, ModeSwitch modes) {
     this.modes = modes;
-    this.activity = activity;
+    this.stored = stored;
   }
 
   /// The open problem; null while it is being prepared.
@@ -79,11 +85,11 @@ public final class Practice {
 
   /// Returns how many different problems of a topic were solved without help.
   public long solved(Topic wanted) {
-    return count(activity.solvedProblems(), wanted);
-  }
-
-  static long count(Collection<String> problemIds, Topic wanted) {
-    return problemIds.stream().filter(id -> id.startsWith(wanted.keyword() + " ")).count();
+    return recent(wanted)
+        .filter(SavedProblem::isSolvedUnaided)
+        .map(SavedProblem::problem)
+        .distinct()
+        .count();
   }
 
   /// Drops the open problem and its answers.
@@ -97,23 +103,20 @@ public final class Practice {
   public void open() {
     if (attempt.get() == null && !isLoading()) {
       open(
-          activity
-              .recentProblems()
-              .findFirst()
-              .flatMap(it -> Topic.parse(it.topic()))
-              .orElse(topic));
+          stored.get().problems().findFirst().flatMap(it -> Topic.parse(it.topic())).orElse(topic));
     }
     modes.practise(null);
   }
 
-  /// Shows the last problem of a topic again or, if that is solved, a new one as difficult.
+  /// Shows the last problem of a topic again or, if that is solved, a new one as difficult. A topic
+  /// begins with an easy one.
   public void open(Topic wanted) {
     choose(
         wanted,
         recent(wanted)
             .findFirst()
             .flatMap(it -> Difficulty.parse(it.difficulty()))
-            .orElse(difficulty));
+            .orElse(Difficulty.EASY));
   }
 
   /// Shows the last problem of this kind again or, if that is solved, a new one.
@@ -132,7 +135,7 @@ public final class Practice {
   }
 
   private Stream<SavedProblem> recent(Topic wanted) {
-    return activity.recentProblems().filter(it -> it.topic().equals(wanted.keyword()));
+    return stored.get().problems().filter(it -> it.topic().equals(wanted.keyword()));
   }
 
   /// Opens the first problem of a [Problem#series].
@@ -178,8 +181,11 @@ public final class Practice {
     var boxes = new TypedBoxes(handout.exercise(), this::check);
     var earlier =
         Optional.ofNullable(handout.problem())
-            .map(it -> saved(it, boxes))
-            .flatMap(it -> activity.recentProblems().filter(it::isSameProblem).findFirst());
+            .flatMap(
+                problem ->
+                    recent(problem.topic())
+                        .filter(it -> it.problem().equals(problem.id()))
+                        .findFirst());
     isHelped = earlier.filter(SavedProblem::isHelped).isPresent();
     var answers = earlier.filter(it -> !it.isSolved()).map(SavedProblem::answers).orElse(List.of());
     for (int i = 0; i < boxes.answers().size(); i++) {
@@ -189,26 +195,32 @@ public final class Practice {
     return new Attempt(handout, boxes);
   }
 
-  private SavedProblem saved(Problem problem, TypedBoxes boxes) {
-    return new SavedProblem(
-        problem.topic().keyword(),
-        problem.difficulty().keyword(),
-        problem.seed(),
-        boxes.answers(),
-        isHelped,
-        isSolved());
+  private void save() {
+    save(/* isSolved= */ false);
   }
 
-  private void save() {
+  private void save(boolean isSolved) {
     var open = attempt.get();
-    if (open != null) {
-      problem().ifPresent(it -> activity.addRecentProblem(saved(it, open.boxes)));
+    var problem = open == null ? null : open.handout.problem();
+    if (open != null && problem != null && !isClosed) {
+      isClosed = isSolved;
+      stored.add(
+          new SavedProblem(
+              id,
+              problem.topic().keyword(),
+              problem.difficulty().keyword(),
+              problem.seed(),
+              open.boxes.answers(),
+              isHelped,
+              isSolved));
     }
   }
 
   private void show(@Nullable Attempt next) {
     failure.set("");
     marking.set(null);
+    id = Entry.newId();
+    isClosed = false;
     attempt.set(next);
     save();
   }
@@ -220,12 +232,14 @@ public final class Practice {
     }
     var result = open.boxes.check();
     isHelped |= result.hasMistake();
-    if (result.isSolved() && !isHelped) {
-      problem().map(Problem::id).ifPresent(activity.solvedProblems()::add);
-    }
-    marking.set(null); // so that an equal result is announced again
-    marking.set(result);
-    save();
+    save(result.isSolved());
+    stored.afterSaving(
+        () -> {
+          if (open.equals(attempt.get())) {
+            marking.set(null); // so that an equal result is announced again
+            marking.set(result);
+          }
+        });
   }
 
   /// Returns the open problem, unless it is a teacher's story.

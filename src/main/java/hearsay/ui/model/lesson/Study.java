@@ -4,13 +4,16 @@ import hearsay.base.text.Texts;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.course.CourseTopic.Part;
+import hearsay.teach.lesson.grade.SavedProgress;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.PageVisit;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.StudyPlan.Next;
 import hearsay.ui.model.message.Confirmation;
-import hearsay.ui.model.settings.SavedStudy.Place;
-import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.Entry.Place;
+import hearsay.ui.model.work.StudentWork;
+import hearsay.ui.model.work.Work;
+import java.util.LinkedHashMap;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -23,17 +26,17 @@ public final class Study {
 
   private final Lessons lessons;
   private final TopicScenes scenes;
-  private final UserActivity activity;
+  private final StudentWork work;
   private final Confirmation confirmation;
   private final ReadOnlyObjectWrapper<StudyPlan> plan = new ReadOnlyObjectWrapper<>();
 
-  Study(Lessons lessons, TopicScenes scenes, UserActivity activity, Confirmation confirmation) {
+  Study(Lessons lessons, TopicScenes scenes, StudentWork work, Confirmation confirmation) {
     this.lessons = lessons;
     this.scenes = scenes;
-    this.activity = activity;
+    this.work = work;
     this.confirmation = confirmation;
-    plan.set(StudyPlan.of(activity.toSettings(), lessons::unfinishedTitle));
-    activity.savedProperties().forEach(it -> it.addListener(_ -> update()));
+    work.property().subscribe(_ -> update());
+    work.setOnErased(this::forgetOpenWork);
     lessons.viewProperty().subscribe((_, view) -> followLesson(view));
     lessons.practice().attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
   }
@@ -42,40 +45,49 @@ public final class Study {
     return plan.getReadOnlyProperty();
   }
 
+  public ReadOnlyObjectProperty<Work> workProperty() {
+    return work.property();
+  }
+
+  public Work work() {
+    return work.get();
+  }
+
+  /// Whether the student has begun something that *Continue* leads on from.
+  public boolean isUnderWay() {
+    return switch (plan.get().next()) {
+      case Next.OtherLesson _ -> true;
+      case Next.InTopic _, Next.Review _ ->
+          plan.get().topics().stream().anyMatch(StudyPlan.Standing::isBegun);
+      case Next.Done _ -> false;
+    };
+  }
+
   public TopicScenes scenes() {
     return scenes;
   }
 
   private void update() {
-    var now = StudyPlan.of(activity.toSettings(), lessons::unfinishedTitle);
+    var now = StudyPlan.of(lessons.attempts(), System.currentTimeMillis());
     if (!now.equals(plan.get())) {
       plan.set(now);
-    }
-    // A later mistake does not take back a row of unaided problems.
-    for (var standing : now.topics()) {
-      if (standing.problemsInARow() == StudyPlan.PROBLEMS_IN_A_ROW) {
-        activity.changeStudy(it -> it.withPractised(standing.topic().id()));
-      }
     }
   }
 
   private void visit(CourseTopic topic, Part part) {
-    activity.changeStudy(it -> it.at(new Place(topic.id(), part.name(), "")));
+    work.add(new Place(topic.id(), part.name(), ""));
     lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
   }
 
   private void followLesson(View view) {
-    if (view instanceof View.Playing playing) {
+    if (view instanceof View.Playing) {
       var key = lessons.key().orElseThrow();
       var topic = Course.ofLesson(key);
       if (topic.isPresent()) {
         visit(topic.get(), Part.TRY);
       } else {
-        activity.changeStudy(it -> it.at(new Place(it.place().topic(), it.place().part(), key)));
+        work.add(work().place().withOtherLesson(key));
         lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
-      }
-      if (Course.LESSONS.contains(key) && isPassed(playing) && !lessons.votes().isInUse()) {
-        activity.changeStudy(it -> it.withPassed(key));
       }
     }
     update();
@@ -85,13 +97,8 @@ public final class Study {
   public static boolean isPassed(View.Playing attempt) {
     var visits = attempt.progress().visits();
     return attempt.progress().isComplete(attempt.lesson())
-        && Score.of(attempt.lesson(), visits).isFull()
+        && Score.of(attempt.lesson(), attempt.progress()).isFull()
         && visits.stream().mapToInt(PageVisit::hints).sum() == 0;
-  }
-
-  /// Whether a bundled lesson has ever been passed without a mistake or help.
-  public boolean hasPassed(String lesson) {
-    return activity.study().passedLessons().contains(lesson);
   }
 
   private void followProblem(Practice.@Nullable Attempt attempt) {
@@ -103,18 +110,11 @@ public final class Study {
   /// Opens the next thing, or the course panel once every topic is ready.
   public void proceed() {
     switch (plan.get().next()) {
-      case Next.InTopic(var topic, var part) when asksAgain(topic, part) ->
-          lessons.retake(topic.lesson());
+      case Next.Review(var topic) -> lessons.review(topic.lesson());
       case Next.InTopic(var topic, var part) -> open(topic, part);
       case Next.OtherLesson(var key, _) -> lessons.resume(key);
       case Next.Done _ -> lessons.choose();
     }
-  }
-
-  private boolean asksAgain(CourseTopic topic, Part part) {
-    return part == Part.TRY
-        && activity.completedLessons().contains(topic.lesson())
-        && lessons.unfinishedTitle(topic.lesson()).isEmpty();
   }
 
   /// Opens a part where it was left.
@@ -131,15 +131,15 @@ public final class Study {
   /// Opens the scene that explains the open problem. *Continue* then returns to the problem.
   public void explainProblem() {
     var topic = Course.ofProblems(lessons.practice().topic());
-    activity.changeStudy(it -> it.at(new Place(topic.id(), StudyPlan.LEFT_PROBLEM, "")));
+    work.add(new Place(topic.id(), StudyPlan.LEFT_PROBLEM, ""));
     scenes.open(topic, topic.scenes().size() - 1);
   }
 
   /// Says what [#proceed] opens, such as "Watch: Lost updates".
   public String describeNext() {
     return switch (plan.get().next()) {
-      case Next.InTopic(var topic, var part) when asksAgain(topic, part) ->
-          STUDY.get("next.again", topic.title());
+      case Next.Review(var topic) ->
+          STUDY.get("next.again", plan.get().of(topic).missed(), topic.title());
       case Next.InTopic(var topic, var part) -> STUDY.get("next", name(part), topic.title());
       case Next.OtherLesson(_, var title) -> STUDY.get("next", name(Part.TRY), title);
       case Next.Done _ -> STUDY.get("next.done");
@@ -165,8 +165,11 @@ public final class Study {
     if (standing.isReady()) {
       return STUDY.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size());
     }
-    return standing.isPassed() || (ended == Part.PRACTISE && !standing.isDone(ended))
-        ? STUDY.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow())
+    if (standing.isPassed() || (ended == Part.PRACTISE && !standing.isDone(ended))) {
+      return STUDY.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow());
+    }
+    return standing.missed() > 0
+        ? STUDY.get("needs.review", standing.missed())
         : STUDY.get("needs.lesson");
   }
 
@@ -180,13 +183,27 @@ public final class Study {
     confirmation.ask(
         () -> STUDY.get("forget"),
         () -> STUDY.get("forget.yes"),
-        () ->
-            lessons.forgetAnswers(
-                () -> {
-                  lessons.practice().forget();
-                  scenes.forget();
-                  activity.forgetProgress();
-                  lessons.choose();
-                }));
+        () -> {
+          forgetOpenWork();
+          work.erase();
+          lessons.choose();
+        });
+  }
+
+  private void forgetOpenWork() {
+    lessons.forget();
+    lessons.practice().forget();
+    scenes.forget();
+  }
+
+  /// Returns what *Save my progress* writes.
+  public SavedProgress progress(String student) {
+    var topics = new LinkedHashMap<String, SavedProgress.Readiness>();
+    plan.get().topics().forEach(it -> topics.put(it.topic().id(), it.readiness()));
+    var attempts =
+        work().distinctAnswered().stream()
+            .map(it -> new SavedProgress.Attempt(it.answers(student), it.seed().typed()))
+            .toList();
+    return new SavedProgress(student, topics, attempts);
   }
 }

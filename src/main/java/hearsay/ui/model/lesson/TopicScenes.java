@@ -6,7 +6,8 @@ import hearsay.run.RunController;
 import hearsay.teach.course.CourseTopic;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
-import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.Entry.Fact;
+import hearsay.ui.model.work.StudentWork;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
@@ -50,7 +51,7 @@ public final class TopicScenes {
   private final RunController run;
   private final ModeSwitch modes;
   private final BooleanExpression presenting;
-  private final UserActivity activity;
+  private final StudentWork work;
   private final LongSupplier frameNanos;
   private final Player player;
   private final Map<OpenStory, Opened> opened = new WeakHashMap<>();
@@ -72,13 +73,13 @@ public final class TopicScenes {
       RunController run,
       ModeSwitch modes,
       BooleanExpression presenting,
-      UserActivity activity,
+      StudentWork work,
       LongSupplier frameNanos,
       Player player) {
     this.run = run;
     this.modes = modes;
     this.presenting = presenting;
-    this.activity = activity;
+    this.work = work;
     this.frameNanos = frameNanos;
     this.player = player;
   }
@@ -168,9 +169,7 @@ public final class TopicScenes {
         && outline.index() < topic.scenes().size()
         && outline.pressIndex() == shown.presses().size() - 1) {
       var scene = topic.scenes().get(outline.index()).id();
-      if (!activity.study().watchedScenes().contains(scene)) {
-        activity.changeStudy(it -> it.withWatched(scene));
-      }
+      work.add(new Fact(Fact.Kind.WATCHED, scene));
     }
   }
 }

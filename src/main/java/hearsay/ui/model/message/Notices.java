@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.BytesRejected;
 import hearsay.journal.event.StoredText;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Set;
 import java.util.TreeSet;
@@ -29,6 +30,8 @@ public final class Notices {
   /// Recent protocol violations, keyed by remote host. The least recent entry comes first.
   private final LinkedHashMap<String, ProtocolErrors> protocolErrors = new LinkedHashMap<>();
 
+  private final Set<Notice> lasting = new HashSet<>();
+
   private long nowNanos;
   private @Nullable Notice refusal;
 
@@ -51,6 +54,13 @@ public final class Notices {
       shown.removeFirst();
     }
     shown.add(notice);
+  }
+
+  /// Like [#add], for a notice that is not about the cluster, and so outlasts [#clear].
+  public void addLasting(Notice notice) {
+    lasting.retainAll(shown);
+    lasting.add(notice);
+    add(notice);
   }
 
   /// Shows a notice that a cluster change failed, replacing any earlier notice of that kind.
@@ -107,7 +117,7 @@ public final class Notices {
   }
 
   public void clear() {
-    shown.clear();
+    shown.retainAll(lasting);
     protocolErrors.clear();
   }
 

@@ -64,6 +64,10 @@ public final class ModeSwitch {
     dialogs = next;
   }
 
+  public SaveDialogs dialogs() {
+    return requireNonNull(dialogs);
+  }
+
   public WindowMode get() {
     return mode.get();
   }
@@ -225,7 +229,7 @@ public final class ModeSwitch {
       then.run();
     } else {
       var rest = left.subList(1, left.size());
-      left.getFirst().save().accept(requireNonNull(dialogs), () -> save(rest, then));
+      left.getFirst().save().accept(dialogs(), () -> save(rest, then));
     }
   }
 

@@ -19,4 +19,7 @@ public record UnsavedWork(Subject subject, Phrase name, BiConsumer<SaveDialogs, 
   public record StoryText(boolean isTyped) implements Subject {}
 
   public record Bookmarks(Run run) implements Subject {}
+
+  /// A student's answers that could not be stored. Only quitting loses them.
+  public record Answers() implements Subject {}
 }

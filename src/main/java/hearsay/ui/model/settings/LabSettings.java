@@ -164,62 +164,21 @@ public record LabSettings(
     }
   }
 
-  /// What the user has opened and completed.
+  /// What the user has opened and seen.
   ///
   /// @param recentFiles absolute paths, most recent first
-  /// @param completedLessons the IDs of the lessons that were played to the end. Those of a release
-  ///   that kept no scores have no entry in `lessonScores`.
-  /// @param lessonScores newest first. Windows that were open together may each have added a score
-  ///   for the same lesson.
-  /// @param solvedProblems the IDs of the practice problems that were solved without help
   /// @param followedHints the IDs of the hints for new users that have ended
-  /// @param recentProblems most recent first
-  /// @param attempts most recent first; reduced to those that are kept
-  public record Activity(
-      List<String> recentFiles,
-      List<String> completedLessons,
-      List<LessonScore> lessonScores,
-      List<String> solvedProblems,
-      List<String> followedHints,
-      List<SavedProblem> recentProblems,
-      List<SavedAttempt> attempts,
-      SavedStudy study) {
-    public static final Activity NONE =
-        new Activity(
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            List.of(),
-            SavedStudy.NONE);
+  /// @param courseTab the course panel's tab; empty if none was chosen
+  public record Activity(List<String> recentFiles, List<String> followedHints, String courseTab) {
+    public static final Activity NONE = new Activity(List.of(), List.of(), "");
 
     public Activity {
       recentFiles = recentFiles.stream().filter(Objects::nonNull).toList();
-      completedLessons = completedLessons.stream().filter(Objects::nonNull).toList();
-      lessonScores = lessonScores.stream().filter(Objects::nonNull).toList();
-      solvedProblems = solvedProblems.stream().filter(Objects::nonNull).toList();
-      recentProblems = recentProblems.stream().filter(Objects::nonNull).toList();
       followedHints = followedHints.stream().filter(Objects::nonNull).toList();
-      attempts = SavedAttempt.kept(attempts.stream().filter(Objects::nonNull).toList());
     }
   }
 
-  /// The points earned in the lesson with the ID `lesson`, out of `total`.
-  public record LessonScore(String lesson, int points, int total) {
-    public LessonScore {
-      check(lesson != null, "a score needs a lesson");
-      check(points >= 0 && points <= total, "a score's points must be from 0 to its total");
-    }
-
-    /// Whether no point is missing. The settings file stores this value.
-    public boolean isFull() {
-      return points == total;
-    }
-  }
-
-  /// Creates settings with no recent files and no completed lessons.
+  /// Creates settings without any [Activity].
   public LabSettings(
       Start start,
       Looks looks,

@@ -4,14 +4,21 @@ import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
+import hearsay.ui.model.work.WorkFolder;
+import hearsay.ui.model.work.WorkStore;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import tools.jackson.databind.node.ObjectNode;
 
 /// The optional settings file. An unreadable file is reported but never prevents start-up.
 public record SettingsFile(Path path) {
@@ -51,40 +58,79 @@ public record SettingsFile(Path path) {
     return (xdg.isAbsolute() ? xdg : home.resolve(".config")).resolve("hearsay");
   }
 
-  /// Loads the settings, using defaults for missing ones. If the file is invalid, `.bad` is
-  /// appended to its name.
+  /// Returns the folder of the student's work, which need not exist.
+  public Path workFolder() {
+    return path.resolveSibling("work");
+  }
+
+  /// Returns one window's store of the student's work.
+  public WorkStore openWork() {
+    return new ProgressMigration(this, new WorkFolder(workFolder()));
+  }
+
+  /// Loads the settings, using defaults for missing and invalid ones. A file that is not JSON
+  /// becomes the [#badFile].
   public Loaded load() {
     try {
-      return new Loaded(read(), "");
-    } catch (IOException | IllegalArgumentException e) {
-      var cause = e instanceof IOException io ? AtomicFile.reason(io) : e.getMessage();
-      return new Loaded(LabSettings.DEFAULT, setAside() + " (" + cause + ")");
+      var refused = new ArrayList<String>();
+      var settings =
+          read().map(it -> SettingsJson.read(it, refused::add)).orElse(LabSettings.DEFAULT);
+      return new Loaded(
+          settings,
+          refused.isEmpty()
+              ? ""
+              : TEXTS.get("settings.refused", refused.size(), refused.getFirst()));
+    } catch (IOException e) {
+      return new Loaded(LabSettings.DEFAULT, setAside() + " (" + AtomicFile.reason(e) + ")");
     }
   }
 
-  private LabSettings read() throws IOException {
-    return Files.exists(path)
-        ? SettingsJson.read(TextFile.read(path, MAX_BYTES).unambiguousText())
-        : LabSettings.DEFAULT;
+  private Optional<ObjectNode> read() throws IOException {
+    try {
+      return Files.exists(path)
+          ? Optional.of(SettingsJson.parse(TextFile.read(path, MAX_BYTES).unambiguousText()))
+          : Optional.empty();
+    } catch (IllegalArgumentException invalid) {
+      throw new IOException(invalid.getMessage(), invalid);
+    }
+  }
+
+  /// Returns the progress that an earlier release has left in the file.
+  Optional<ObjectNode> releasedProgress() {
+    try {
+      return read().flatMap(SettingsJson::progress);
+    } catch (IOException _) {
+      return Optional.empty(); // load() reports this
+    }
+  }
+
+  void dropReleasedProgress(Predicate<ObjectNode> mayGo) throws IOException {
+    rewrite(UnaryOperator.identity(), mayGo);
   }
 
   /// Saves the changes from `before` to `after`. Every other setting keeps the value that the file
   /// has at this moment. Threads and processes take turns.
   ///
-  /// @throws IOException if the file is invalid or cannot be written; it is then unchanged
+  /// @throws IOException if the file is not JSON or cannot be written; it is then unchanged
   public void update(LabSettings before, LabSettings after) throws IOException {
-    if (before.equals(after)) {
-      return;
+    if (!before.equals(after)) {
+      rewrite(stored -> SettingsJson.merge(before, after, stored), _ -> false);
     }
+  }
+
+  private void rewrite(UnaryOperator<LabSettings> change, Predicate<ObjectNode> dropsProgress)
+      throws IOException {
     createDirectory();
     var lock = path.resolveSibling(path.getFileName() + ".lock");
     synchronized (SettingsFile.class) { // a file lock excludes only other processes
       try (var channel =
           FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
         lockIfSupported(channel);
-        save(SettingsJson.merge(before, after, read()));
-      } catch (IllegalArgumentException invalid) {
-        throw new IOException(invalid.getMessage(), invalid);
+        var file = read();
+        write(
+            change.apply(
+                file.map(it -> SettingsJson.read(it, _ -> {})).orElse(LabSettings.DEFAULT)),
+            file.flatMap(SettingsJson::progress).filter(dropsProgress.negate()));
       }
     }
   }
@@ -100,7 +146,11 @@ public record SettingsFile(Path path) {
   /// Replaces the whole file atomically. A window must use [#update] instead.
   public void save(LabSettings settings) throws IOException {
     createDirectory();
-    AtomicFile.write(path, out -> out.write(SettingsJson.write(settings)));
+    write(settings, Optional.empty());
+  }
+
+  private void write(LabSettings settings, Optional<ObjectNode> progress) throws IOException {
+    AtomicFile.write(path, out -> out.write(SettingsJson.write(settings, progress)));
   }
 
   private void createDirectory() throws IOException {
@@ -109,8 +159,12 @@ public record SettingsFile(Path path) {
     Files.createDirectories(directory);
   }
 
+  Path badFile() {
+    return path.resolveSibling(path.getFileName() + ".bad");
+  }
+
   private String setAside() {
-    var bad = path.resolveSibling(path.getFileName() + ".bad");
+    var bad = badFile();
     try {
       Files.move(path, bad, StandardCopyOption.REPLACE_EXISTING);
       return TEXTS.get("settings.kept", bad);

@@ -5,10 +5,9 @@ import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -24,12 +23,12 @@ import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.cfg.EnumFeature;
-import tools.jackson.databind.exc.ValueInstantiationException;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The JSON form of [LabSettings]. Missing settings get their defaults; unknown ones are ignored.
+/// The JSON form of [LabSettings]. Missing and invalid settings get their defaults, and unknown
+/// ones are ignored.
 final class SettingsJson {
   private static final Texts TEXTS = Texts.of(SettingsJson.class, "settings");
   private static final JsonMapper MAPPER =
@@ -99,8 +98,19 @@ final class SettingsJson {
 
   private SettingsJson() {}
 
-  static byte[] write(LabSettings settings) {
-    return MAPPER.writeValueAsBytes(settings);
+  /// Returns a file with the settings, and with any [#progress] that has yet to be migrated.
+  static byte[] write(LabSettings settings, Optional<ObjectNode> progress) {
+    ObjectNode file = MAPPER.valueToTree(settings);
+    progress.ifPresent(file.withObject("/activity")::setAll);
+    return MAPPER.writeValueAsBytes(file);
+  }
+
+  /// Returns the fields in which an earlier release has kept a student's progress.
+  static Optional<ObjectNode> progress(ObjectNode file) {
+    return file.path("activity") instanceof ObjectNode activity
+        ? Optional.of(activity.deepCopy().retain(ReleasedProgress.FIELDS))
+            .filter(it -> !it.isEmpty())
+        : Optional.empty();
   }
 
   /// Returns `stored` with the changes that lead from `before` to `after`.
@@ -110,18 +120,56 @@ final class SettingsJson {
     return MAPPER.treeToValue(merged, LabSettings.class);
   }
 
-  /// Parses the settings, or throws [IllegalArgumentException] with a user-facing message.
-  static LabSettings read(String text) {
-    var file = parse(text);
-    if (file.path("activity") instanceof ObjectNode activity) {
-      activity.set("attempts", MAPPER.valueToTree(attempts(activity.path("attempts"))));
+  /// Returns the valid settings of a file. `refused` hears of each other value, in words for users.
+  static LabSettings read(ObjectNode file, Consumer<String> refused) {
+    try {
+      return convert(file);
+    } catch (IllegalArgumentException _) {
+      var accepted = MAPPER.createObjectNode();
+      accept(file, accepted, () -> convert(accepted), refused);
+      return convert(accepted);
     }
+  }
+
+  /// Copies what passes `check`. A section is taken whole if possible, because some of its values
+  /// are valid only together.
+  private static void accept(
+      JsonNode from, ObjectNode to, Runnable check, Consumer<String> refused) {
+    from.forEachEntry(
+        (name, value) -> {
+          to.set(name, value);
+          if (passes(check)) {
+            return;
+          }
+          var section = to.putObject(name);
+          if (value.isObject() && passes(check)) {
+            accept(value, section, check, refused);
+          } else {
+            to.remove(name);
+            var text = value.isString() ? value.asString() : value.toString();
+            refused.accept(
+                TEXTS.get("value", name, value.isObject() ? "{…}" : Printable.shortened(text)));
+          }
+        });
+  }
+
+  private static boolean passes(Runnable check) {
+    try {
+      check.run();
+      return true;
+    } catch (IllegalArgumentException _) {
+      return false;
+    }
+  }
+
+  /// Converts a file, or throws [IllegalArgumentException] if any value is invalid.
+  private static LabSettings convert(ObjectNode file) {
     ObjectNode tree = MAPPER.valueToTree(LabSettings.DEFAULT);
     overlay(tree.withObject("/looks"), file.deepCopy()); // older files have these at the top level
-    overlay(tree, file);
-    if (!file.path("activity").has("study")) {
-      passFullScores(tree.withObject("/activity"));
+    if (file.at("/activity/study/tab").isString()) {
+      tree.withObject("/activity").set("courseTab", file.at("/activity/study/tab"));
     }
+    overlay(tree, file.deepCopy());
     if (!file.path("start").path("cluster").hasNonNull("count")) {
       var cluster = tree.withObject("/start/cluster");
       Rule.parse(cluster.path("rule").asString(""))
@@ -139,50 +187,12 @@ final class SettingsJson {
       tree.withObject("/start").put("stage", stage.name());
       return MAPPER.treeToValue(tree, LabSettings.class);
     } catch (JacksonException e) {
-      if (e instanceof ValueInstantiationException
-          && e.getCause() instanceof IllegalArgumentException outOfRange) {
-        throw outOfRange;
-      }
-      var name = "";
-      JsonNode value = tree;
-      for (var step : e.getPath()) {
-        name = Objects.requireNonNullElse(step.getPropertyName(), name);
-        value = value.isArray() ? value.path(step.getIndex()) : value.path(name);
-      }
-      throw invalid(name, value);
+      throw new IllegalArgumentException(e);
     }
   }
 
-  /// A damaged attempt must not cost the other settings, and a missing field is never guessed.
-  private static List<SavedAttempt> attempts(JsonNode stored) {
-    var attempts = new ArrayList<SavedAttempt>();
-    for (var attempt : stored) {
-      if (attempt.path("key").isString()) {
-        try {
-          attempts.add(
-              MAPPER
-                  .readerFor(SavedAttempt.class)
-                  .with(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-                  .readValue(attempt));
-        } catch (JacksonException e) {
-          attempts.add(SavedAttempt.damaged(attempt.path("key").asString()));
-        }
-      }
-    }
-    return attempts;
-  }
-
-  /// Earlier releases did not record hints, so their full scores count as passed.
-  private static void passFullScores(ObjectNode activity) {
-    var passed = activity.withArray("/study/passedLessons");
-    for (var score : activity.path("lessonScores")) {
-      if (score.path("lesson").isString() && score.path("points").equals(score.path("total"))) {
-        passed.add(score.path("lesson"));
-      }
-    }
-  }
-
-  private static ObjectNode parse(String text) {
+  /// Parses a file, or throws [IllegalArgumentException] with a user-facing message.
+  static ObjectNode parse(String text) {
     try (var parser = MAPPER.createParser(text)) {
       JsonNode root = MAPPER.readTree(parser);
       if (root instanceof ObjectNode object && parser.nextToken() == null) {
@@ -202,16 +212,11 @@ final class SettingsJson {
             overlay(section, value);
           } else if (defaults.path(name).isObject()
               || (value.isNull() && defaults.hasNonNull(name))) {
-            throw invalid(name, value);
+            throw new IllegalArgumentException(name);
           } else if (!value.isNull()) {
             defaults.set(name, value);
           }
         });
-  }
-
-  private static IllegalArgumentException invalid(String name, JsonNode value) {
-    var text = value.isString() ? value.asString() : value.toString();
-    return error("value", name, value.isObject() ? "{…}" : Printable.shortened(text));
   }
 
   private static IllegalArgumentException error(String key, Object... arguments) {

@@ -12,7 +12,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// keeps its stored value.
 final class SettingsMerge {
   /// The sections whose values the user chooses together, so that a mixture would be meaningless.
-  private static final Set<String> INDIVISIBLE = Set.of("start", "notes", "place");
+  private static final Set<String> INDIVISIBLE = Set.of("start", "notes");
 
   private SettingsMerge() {}
 

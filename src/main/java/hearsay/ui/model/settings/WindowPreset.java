@@ -2,6 +2,7 @@ package hearsay.ui.model.settings;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
+import hearsay.teach.course.CourseNames;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import java.io.IOException;
@@ -102,7 +103,7 @@ public record WindowPreset(
 
   private static Optional<String> idOfTitle(String title) {
     try {
-      return Optional.of(LessonLibrary.open().idOf(title));
+      return Optional.of(CourseNames.lessonId(title));
     } catch (LessonLibrary.UnknownLesson _) {
       return Optional.empty(); // reported when the lesson is opened
     }

@@ -9,6 +9,7 @@ import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.model.MomentLinks;
+import hearsay.ui.model.WorkAlerts;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.HandIn;
@@ -18,6 +19,7 @@ import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.work.WorkLog;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
@@ -54,6 +56,7 @@ public final class FileMenu {
   private final Sessions sessions;
   private final StoryFiles stories;
   private final Lessons lessons;
+  private final WorkAlerts workAlerts;
   private final ShownPresentation presentation;
   private final Timeline timeline;
   private final Appearance appearance;
@@ -65,6 +68,7 @@ public final class FileMenu {
       Sessions sessions,
       StoryFiles stories,
       Lessons lessons,
+      WorkAlerts workAlerts,
       ShownPresentation presentation,
       Timeline timeline,
       Appearance appearance,
@@ -72,6 +76,7 @@ public final class FileMenu {
     this.sessions = sessions;
     this.stories = stories;
     this.lessons = lessons;
+    this.workAlerts = workAlerts;
     this.presentation = presentation;
     this.timeline = timeline;
     this.appearance = appearance;
@@ -172,6 +177,7 @@ public final class FileMenu {
             case STORY -> stories.load(file);
             case RECORDING, TRACE, UNKNOWN -> sessions.load(file, progress);
             case LESSON -> () -> openLesson(file);
+            case WORK -> workAlerts.load(file);
             case PRESET, RULE, DOCUMENT, PAGE -> throw new IOException(kind.advice(file));
           };
         });
@@ -216,6 +222,9 @@ public final class FileMenu {
   }
 
   private FileChooser dialogFor(String name) {
+    if (name.endsWith(WorkLog.EXTENSION)) {
+      return dialog(TEXTS.get("export"));
+    }
     return name.endsWith(StoryFile.EXTENSION)
         ? dialog(TEXTS.get("save_story.title"), storyFiles())
         : dialog(TEXTS.get("save.title"), sessionFiles());
@@ -253,6 +262,21 @@ public final class FileMenu {
           HandIn.fileName(playing.lesson()),
           file -> sessions.export(file, lessons.handIn().saver(playing, file)));
     }
+  }
+
+  public void saveProgress(@Nullable Window owner) {
+    chooseExportFile(
+        owner,
+        lessons.handIn().progressFileName(),
+        file -> {
+          var progress = lessons.study().progress(lessons.handIn().studentProperty().get().strip());
+          sessions.export(
+              file,
+              _ -> {
+                progress.save(file);
+                return "";
+              });
+        });
   }
 
   /// Asks for an export path and passes it to `write`. The suggested `name` determines the

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.scene.Node;
+import javafx.scene.control.ButtonBase;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
@@ -103,11 +104,27 @@ public final class MainMenu {
                 .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
             Action.of("lessons.next", lessons.study()::proceed).enabledIf(lessons::areOffered),
             restart,
+            Action.of("lessons.progress", this::saveProgress).enabledIf(lessons::areOffered),
             Action.of("lessons.forget", lessons.study()::askToForget),
             SEPARATOR,
             Action.of(KeyCommand.NOTES, lab.notes()::toggle)
                 .checkedIf(lab.notes().shownProperty()::get))
         .keeping(entry -> !entry.equals(restart) || restart.isEnabled());
+  }
+
+  /// The course panel asks for the student's name.
+  private void saveProgress() {
+    lab.lessons().choose();
+    lab.gate()
+        .press(
+            () -> {
+              stage.getScene().getRoot().applyCss(); // creates the skins, which the lookup needs
+              if (stage.getScene().lookup("#saveProgress") instanceof ButtonBase link) {
+                link.fire();
+              }
+              Optional.ofNullable(stage.getScene().lookup("#saveProgressName"))
+                  .ifPresent(Node::requestFocus);
+            });
   }
 
   private void editStory() {

@@ -11,7 +11,9 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Notice;
+import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.narration.Headline;
+import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.spread.CostText;
@@ -117,7 +119,9 @@ public final class VerdictController {
             viewModel.verdict().comparedProperty(),
             viewModel.hints().dueProperty(),
             viewModel.editor().shownProperty(),
+            viewModel.verdict().verdictProperty().map(VerdictText::kind),
             viewModel.lessons().viewProperty(),
+            viewModel.lessons().study().planProperty(),
             viewModel.lessons().study().scenes().watchingProperty(),
             viewModel.appearance().projectorProperty(),
             viewModel.appearance().presenting(),
@@ -342,7 +346,22 @@ public final class VerdictController {
     if (occupant == statusTopic() && viewModel.races().offeredProperty().get()) {
       return new Caption.Run(TEXTS.phrase("name.newRace"), viewModel.races()::startNew);
     }
+    if (occupant == statusTopic() && offersCourse()) {
+      return new Caption.Run(TEXTS.phrase("lessons.next"), viewModel.lessons().study()::proceed);
+    }
     return occupant == Topic.CAPTION ? caption().action() : new Caption.Nothing();
+  }
+
+  /// Whether a cluster that nobody has touched offers to go on with the course instead.
+  private boolean offersCourse() {
+    var lessons = viewModel.lessons();
+    return viewModel.verdict().verdictProperty().get().kind() == Kind.INVITATION
+        && lessons.study().isUnderWay()
+        && lessons.areOffered()
+        && lessons.viewProperty().get() instanceof Lessons.View.Closed
+        && viewModel.modes().get() instanceof WindowMode.Lab
+        && viewModel.appearance().hiddenProperty().get().isEmpty()
+        && !viewModel.appearance().projectorProperty().get();
   }
 
   @FXML

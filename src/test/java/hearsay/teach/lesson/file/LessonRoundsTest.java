@@ -135,7 +135,8 @@ class LessonRoundsTest {
         player.pulse(0);
       }
       assertThat(player.offersRound()).isFalse();
-      assertThat(player.progress().hasOwnWork(lesson)).isTrue();
+      assertThat(player.progress().visits())
+          .noneMatch(it -> it.isSolutionShown() || it.isSkipped());
     }
   }
 

@@ -118,7 +118,7 @@ class BundledVersionsTest {
     var today = current(released.id());
     boolean hasSameMarks = identities(released).getFirst().equals(identities(today).getFirst());
 
-    assertThat(BundledVersions.isRewordedAs(LessonStamp.of(released, SEED), today))
+    assertThat(LessonHash.withoutWording(released).equals(LessonHash.withoutWording(today)))
         .as("%s", file)
         .isEqualTo(hasSameMarks && choices(released).equals(choices(today)));
   }

@@ -7,6 +7,8 @@ import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.play.AnswerKey;
 import hearsay.teach.lesson.play.PageVisit;
+import hearsay.teach.lesson.play.Phase;
+import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.play.RunReport;
 import java.math.BigInteger;
 import java.util.List;
@@ -44,7 +46,7 @@ class ScoreTest {
       boolean hasSkips) {
     var visits = List.of(visit(reading), visit(first), visit(task), visit(second));
 
-    var score = Score.of(QUIZ, visits);
+    var score = Score.of(QUIZ, new Progress(visits.size(), Phase.FINISHED, visits, false, false));
 
     assertThat(score.points()).isEqualTo(points);
     assertThat(score.missedPages()).hasToString(missed);

@@ -65,10 +65,8 @@ class ReviewTest {
   void playsUpToEachAskedPageAndNoFurther() {
     assertThat(settle().shownPage()).isEqualTo(1);
     assertThat(stage.asked).containsExactly("add 1 at n1");
-    assertThat(player.progress().hasOwnWork(LESSON)).isFalse();
 
     answer(3);
-    assertThat(player.progress().hasOwnWork(LESSON)).isTrue();
     assertThat(player.progress().isComplete(LESSON)).isFalse();
     player.next();
     assertThat(settle().shownPage()).isEqualTo(4);

@@ -7,6 +7,8 @@ import hearsay.story.Press;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.Entry.Fact;
+import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;
@@ -24,20 +26,23 @@ class CourseContentsTest {
 
   @Test
   void savedProgressOpensStudy() {
-    var activity = new UserActivity(LabSettings.Activity.NONE);
-    activity.completedLessons().add("one-click");
-
-    assertThat(new CourseContents(activity, /* loader= */ null).tabProperty().get())
+    assertThat(withProgress(new UserActivity(LabSettings.Activity.NONE)).tabProperty().get())
         .isEqualTo(CourseContents.STUDY_TAB);
+  }
+
+  private static CourseContents withProgress(UserActivity activity) {
+    var work = new StudentWork();
+    var contents = new CourseContents(activity, work, /* loader= */ null);
+    work.add(new Fact(Fact.Kind.COMPLETED, "one-click"));
+    return contents;
   }
 
   @Test
   void tabLastUsedOutlastsTheWindowWhateverTheProgress() {
     var activity = new UserActivity(LabSettings.Activity.NONE);
-    activity.completedLessons().add("one-click");
-    new CourseContents(activity, /* loader= */ null).tabProperty().set(CourseContents.PRESENT_TAB);
+    withProgress(activity).tabProperty().set(CourseContents.PRESENT_TAB);
 
-    var later = new CourseContents(new UserActivity(activity.toSettings()), /* loader= */ null);
+    var later = withProgress(new UserActivity(activity.toSettings()));
 
     assertThat(later.tabProperty().get()).isEqualTo(CourseContents.PRESENT_TAB);
   }

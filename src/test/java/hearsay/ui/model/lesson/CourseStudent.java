@@ -80,16 +80,24 @@ final class CourseStudent implements AutoCloseable {
     return ((View.Playing) lessons.viewProperty().get()).progress();
   }
 
-  /// Takes the lesson that is being opened to its summary, and returns its right answers.
+  /// Takes the lesson or review that is being opened to its summary, and returns its right answers.
   List<Value> take(Effort effort) throws IOException {
     lab.pulse();
     until(() -> lessons.viewProperty().get() instanceof View.Playing);
-    assertThat(progress().shownPage()).as("the lesson's first page").isZero();
+    var review = progress().review();
+    assertThat(progress().shownPage() + 1)
+        .as("the first page")
+        .isEqualTo(review.isEmpty() ? 1 : review.getFirst());
     var lesson = ((View.Playing) lessons.viewProperty().get()).lesson();
     var keys = LessonRun.play(lesson, 1).questions().iterator();
     var answers = new ArrayList<Value>();
     boolean errs = effort == Effort.ONE_MISTAKE;
-    for (var page : lesson.pages()) {
+    for (int index = 0; index < lesson.pages().size(); index++) {
+      var page = lesson.pages().get(index);
+      var key = page.task() instanceof Task.Question ? keys.next().key() : null;
+      if (!progress().isAsked(index)) {
+        continue;
+      }
       int shown = progress().shownPage();
       until(() -> progress().phase() != Phase.ENTERING);
       if (page.task() instanceof Task.Turn turn) {
@@ -98,7 +106,7 @@ final class CourseStudent implements AutoCloseable {
         }
         turn.solution().forEach(this::perform);
       } else if (page.task() instanceof Task.Question question) {
-        answers.add(keys.next().key().right());
+        answers.add(key.right());
         boolean isWrong = errs && question.form() == Page.Form.NUMBER;
         errs &= !isWrong;
         var answer = isWrong ? new Value.Count(BigInteger.valueOf(-77)) : answers.getLast();

@@ -14,11 +14,14 @@ import hearsay.teach.lesson.play.PageVisit;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.ui.model.SmallLesson;
-import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.SavedAttempt;
-import hearsay.ui.model.settings.SavedAttempt.Seed;
+import hearsay.ui.model.lesson.Attempts.Start;
+import hearsay.ui.model.lesson.LessonLoader.Loaded;
 import hearsay.ui.model.settings.SettingsFile;
-import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.SavedAttempt;
+import hearsay.ui.model.work.SavedAttempt.Seed;
+import hearsay.ui.model.work.SavedPages;
+import hearsay.ui.model.work.StudentWork;
+import hearsay.ui.model.work.Work;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
@@ -32,9 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Every form of answer survives the settings file.
+/// Every form of answer survives the store.
 class SavedPagesTest {
-  /// Settings as they were first written, with an attempt for each form. It must stay readable.
+  /// Released settings, with an attempt for each form. It must stay readable.
   private static final Path SAMPLE =
       Path.of("src/test/resources/hearsay/ui/model/attempts/settings.json");
 
@@ -112,43 +115,35 @@ class SavedPagesTest {
     return new Progress(3, Phase.ENTERING, visits, false, false);
   }
 
-  private static SavedAttempt attempt(Path file, Form form) {
-    var loaded = new SettingsFile(file).load();
-    assertThat(loaded.error()).isEmpty();
-    return loaded.settings().activity().attempts().stream()
-        .filter(it -> it.key().equals(form.name()))
+  private SavedAttempt stored(Form form) throws IOException {
+    return Work.NONE
+        .with(settings().openWork().read().entries())
+        .attempts(form.name())
         .findFirst()
         .orElseThrow();
   }
 
-  private Path write(Form form) throws IOException {
-    var activity = new UserActivity(LabSettings.Activity.NONE);
-    new Attempts(activity).keep(form.name(), SEED, lesson(form), checkpoint(form));
-    var usual = LabSettings.DEFAULT;
-    var file = new SettingsFile(directory.resolve("settings.json"));
-    file.save(
-        new LabSettings(
-            usual.start(),
-            usual.looks(),
-            usual.panes(),
-            false,
-            false,
-            null,
-            activity.toSettings()));
-    return file.path();
+  private SettingsFile settings() {
+    return new SettingsFile(directory.resolve("settings.json"));
   }
 
   @ParameterizedTest
   @EnumSource
   void answersAndOutcomesAreReadAsTheyWereWritten(Form form) throws IOException {
-    assertThat(SavedPages.read(attempt(write(form), form), lesson(form)))
-        .contains(checkpoint(form));
+    var work = new StudentWork();
+    var open = new Loaded(form.name(), Start.fresh(SEED), lesson(form), "", null);
+    new AttemptKeeper(work, open, null).keep(checkpoint(form));
+    settings().openWork().append(work.get().entries());
+
+    assertThat(stored(form)).isEqualTo(work.get().attempts().findFirst().orElseThrow());
+    assertThat(SavedPages.read(stored(form), lesson(form))).contains(checkpoint(form));
   }
 
   @ParameterizedTest
   @EnumSource
-  void storedSampleIsRead(Form form) throws IOException {
-    var saved = attempt(Files.copy(SAMPLE, directory.resolve("sample.json")), form);
+  void releasedAttemptOpensOnceItsLessonIsThere(Form form) throws IOException {
+    Files.copy(SAMPLE, settings().path());
+    var saved = stored(form);
     assertThat(saved.seed()).isEqualTo(SEED);
     assertThat(SavedPages.read(saved, lesson(form))).contains(checkpoint(form));
   }
@@ -167,8 +162,7 @@ class SavedPagesTest {
       })
   void answerThatDoesNotFitItsQuestionIsRefused(Form form, String intact, String damaged)
       throws IOException {
-    var file = write(form);
-    Files.writeString(file, Files.readString(file).replace(intact, damaged));
-    assertThat(SavedPages.read(attempt(file, form), lesson(form))).isEmpty();
+    Files.writeString(settings().path(), Files.readString(SAMPLE).replace(intact, damaged));
+    assertThat(SavedPages.read(stored(form), lesson(form))).isEmpty();
   }
 }

@@ -1,17 +1,21 @@
 package hearsay.ui.model.lesson;
 
+import static hearsay.teach.lesson.grade.SavedProgress.Readiness.BEGUN;
+import static hearsay.teach.lesson.grade.SavedProgress.Readiness.NOT_BEGUN;
+import static hearsay.teach.lesson.grade.SavedProgress.Readiness.READY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.course.CourseTopic.Part;
 import hearsay.ui.model.lesson.StudyPlan.Next;
-import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.SavedProblem;
-import hearsay.ui.model.settings.SavedStudy.Place;
-import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.work.Entry.Fact;
+import hearsay.ui.model.work.Entry.Place;
+import hearsay.ui.model.work.SampleAttempts;
+import hearsay.ui.model.work.SavedProblem;
+import hearsay.ui.model.work.StudentWork;
+import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,20 +24,29 @@ class StudyPlanTest {
   private static final CourseTopic FIRST = Course.TOPICS.getFirst();
   private static final CourseTopic MERGING = Course.withId("merging").orElseThrow();
 
-  private final UserActivity activity = new UserActivity(LabSettings.Activity.NONE);
+  private final StudentWork stored = new StudentWork();
   private int problems;
 
   private StudyPlan plan() {
-    return StudyPlan.of(
-        activity.toSettings(), key -> Optional.of("Begun").filter(_ -> key.equals("begun")));
+    return plan(Duration.ZERO);
+  }
+
+  private StudyPlan plan(Duration later) {
+    return StudyPlan.of(new Attempts(stored.get(), null), stored.nextMillis() + later.toMillis());
   }
 
   private void visit(CourseTopic topic, Part part, String otherLesson) {
-    activity.changeStudy(it -> it.at(new Place(topic.id(), part.name(), otherLesson)));
+    stored.add(new Place(topic.id(), part.name(), otherLesson));
   }
 
   private void pass(CourseTopic topic) {
-    activity.changeStudy(it -> it.withPassed(topic.lesson()));
+    stored.add(new Fact(Fact.Kind.PASSED, topic.lesson()));
+  }
+
+  /// Stores a finished attempt at a topic's lesson; see [SampleAttempts] for the `pages`.
+  private void take(CourseTopic topic, String pages) {
+    visit(topic, Part.TRY, "");
+    stored.add(SampleAttempts.of(topic.lesson(), pages, stored.nextMillis()));
   }
 
   /// `s` is a problem solved unaided, `h` one solved with help, `m` one left after a mistake, and
@@ -43,12 +56,9 @@ class StudyPlanTest {
       char result = results.charAt(at);
       var seed = "" + problems++;
       boolean isHelped = result == 'h' || result == 'm';
-      activity.addRecentProblem(
+      stored.add(
           new SavedProblem(
-              topic, "easy", seed, List.of(), isHelped, result == 's' || result == 'h'));
-      if (result == 's') {
-        activity.solvedProblems().add(topic + " easy " + seed);
-      }
+              seed, topic, "easy", seed, List.of(), isHelped, result == 's' || result == 'h'));
     }
   }
 
@@ -56,7 +66,7 @@ class StudyPlanTest {
   void topicGoesFromItsScenesToItsLessonAndOnToTheNextTopic() {
     for (var scene : FIRST.scenes()) {
       assertThat(plan().next()).isEqualTo(new Next.InTopic(FIRST, Part.WATCH));
-      activity.changeStudy(it -> it.withWatched(scene.id()));
+      stored.add(new Fact(Fact.Kind.WATCHED, scene.id()));
     }
     assertThat(plan().next()).isEqualTo(new Next.InTopic(FIRST, Part.TRY));
     assertThat(plan().readyTopics()).isZero();
@@ -68,7 +78,9 @@ class StudyPlanTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"o,0", "s,1", "ss,2", "sss,2", "sos,2", "shs,1", "sms,1", "sh,0", "hh,0", "mss,2"})
+  @CsvSource({
+    "o,0", "s,1", "ss,2", "sss,2", "sos,2", "shs,1", "sms,1", "sh,0", "hh,0", "mss,2", "ssm,2"
+  })
   void onlyUnaidedProblemsInARowCount(String results, int inARow) {
     pass(MERGING);
     work("merge", results);
@@ -88,18 +100,68 @@ class StudyPlanTest {
   }
 
   @Test
-  void mistakeThatHasLeftTheRecentProblemsStillBreaksTheRow() {
-    work("merge", "shs");
-    work("lamport", "o".repeat(SavedProblem.MAX_KEPT - 1));
+  void oneProblemSolvedTwiceCountsOnce() {
+    for (var id : List.of("a", "b")) {
+      stored.add(new SavedProblem(id, "merge", "easy", "7", List.of(), false, true));
+    }
 
     assertThat(plan().of(MERGING).problemsInARow()).isOne();
   }
 
   @Test
-  void unaidedProblemsOfAReleaseWithoutTheirOrderCount() {
-    activity.solvedProblems().addAll(List.of("merge easy 1", "merge hard 2"));
+  void missedQuestionReturnsAfterTheNextLesson() {
+    var second = Course.TOPICS.get(1);
+    take(FIRST, "rcwc");
+    assertThat(plan().of(FIRST).missed()).isOne();
+    assertThat(plan().next()).isEqualTo(new Next.InTopic(second, Part.WATCH));
 
-    assertThat(plan().of(MERGING).isDone(Part.PRACTISE)).isTrue();
+    take(second, "wh");
+    assertThat(plan().next()).isEqualTo(new Next.Review(FIRST));
+
+    take(FIRST, "--c-");
+    assertThat(plan().of(FIRST).isReady()).isTrue();
+    assertThat(plan().next())
+        .as("a review makes no other due")
+        .isEqualTo(new Next.InTopic(MERGING, Part.WATCH));
+    assertThat(plan(StudyPlan.REVIEW_DELAY).next()).isEqualTo(new Next.Review(second));
+  }
+
+  @Test
+  void missedQuestionFollowsItsTopicsProblems() {
+    take(MERGING, "wc");
+    assertThat(plan().next()).isEqualTo(new Next.InTopic(MERGING, Part.PRACTISE));
+    visit(MERGING, Part.PRACTISE, "");
+    work("merge", "s");
+    assertThat(plan().next()).isEqualTo(new Next.InTopic(MERGING, Part.PRACTISE));
+
+    work("merge", "s");
+
+    assertThat(plan().next()).isEqualTo(new Next.Review(MERGING));
+    assertThat(plan().of(MERGING).isReady()).isFalse();
+  }
+
+  @Test
+  void missedQuestionDoesNotWaitIfNothingElseIsLeft() {
+    for (var topic : Course.TOPICS.subList(1, Course.TOPICS.size())) {
+      pass(topic);
+      stored.add(new Fact(Fact.Kind.PRACTISED, topic.id()));
+    }
+    take(FIRST, "cw");
+
+    assertThat(plan().next()).isEqualTo(new Next.Review(FIRST));
+  }
+
+  @Test
+  void topicIsBegunByWorkButNotByOpeningIt() {
+    visit(MERGING, Part.PRACTISE, "");
+    work("merge", "o");
+    take(FIRST, "cc");
+    take(Course.TOPICS.get(1), "cw");
+    stored.add(new Fact(Fact.Kind.WATCHED, Course.TOPICS.get(3).scenes().getFirst().id()));
+
+    assertThat(plan().topics().subList(0, 5))
+        .extracting(StudyPlan.Standing::readiness)
+        .containsExactly(READY, BEGUN, NOT_BEGUN, BEGUN, NOT_BEGUN);
   }
 
   @Test
@@ -109,15 +171,17 @@ class StudyPlanTest {
     assertThat(plan().next()).isEqualTo(new Next.InTopic(last, Part.PRACTISE));
 
     pass(last);
-    activity.changeStudy(it -> it.withPractised(last.id()));
+    stored.add(new Fact(Fact.Kind.PRACTISED, last.id()));
 
     assertThat(plan().next()).isEqualTo(new Next.InTopic(FIRST, Part.WATCH));
   }
 
   @Test
   void otherLessonComesFirstOnlyWhileItIsUnfinished() {
+    stored.add(SampleAttempts.of("begun", "c.", 1));
+    stored.add(SampleAttempts.of("finished", "cc", 1));
     visit(MERGING, Part.TRY, "begun");
-    assertThat(plan().next()).isEqualTo(new Next.OtherLesson("begun", "Begun"));
+    assertThat(plan().next()).isEqualTo(new Next.OtherLesson("begun", "begun"));
 
     visit(MERGING, Part.TRY, "finished");
     assertThat(plan().next()).isEqualTo(new Next.InTopic(MERGING, Part.TRY));
@@ -125,7 +189,7 @@ class StudyPlanTest {
 
   @Test
   void placeThatTheCourseDoesNotKnowLeadsToItsStart() {
-    activity.changeStudy(it -> it.at(new Place("sharding", "READ", "")));
+    stored.add(new Place("sharding", "READ", ""));
 
     assertThat(plan().next()).isEqualTo(new Next.InTopic(FIRST, Part.WATCH));
   }

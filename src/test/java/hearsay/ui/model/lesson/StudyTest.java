@@ -5,10 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.course.CourseTopic.Part;
+import hearsay.teach.practice.Difficulty;
 import hearsay.ui.model.lesson.CourseStudent.Effort;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.StudyPlan.Next;
-import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.work.Entry.Fact;
 import java.io.IOException;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -50,21 +51,31 @@ class StudyTest {
   }
 
   @Test
-  void wrongAnswersAreAskedAgainAndDoNotMakeATopicReady() throws IOException {
+  void onlyTheMissedQuestionReturnsLaterWithOtherNumbers() throws IOException {
     study.open(MERGING, Part.TRY);
     var first = student.take(Effort.ONE_MISTAKE);
-    proceedTo(MERGING, Part.TRY);
-    var second = student.take(Effort.ONE_MISTAKE);
-    assertThat(second.getFirst()).isNotEqualTo(first.getFirst());
-    proceedTo(MERGING, Part.TRY);
-    student.take(Effort.RIGHT);
-
     for (boolean errs : new boolean[] {true, false, true, false, false}) {
       proceedTo(MERGING, Part.PRACTISE);
       student.solve(errs);
+      assertThat(student.lessons.practice().difficulty()).isEqualTo(Difficulty.EASY);
     }
-    assertThat(student.plan().of(MERGING).isReady()).isTrue();
 
+    assertThat(student.plan().next()).isEqualTo(new Next.Review(MERGING));
+    study.proceed();
+    var second = student.take(Effort.ONE_MISTAKE);
+    assertThat(second).singleElement().isNotEqualTo(first.getFirst());
+    proceedTo(Course.TOPICS.get(3), Part.WATCH);
+    study.open(Course.TOPICS.get(3), Part.TRY);
+    student.take(Effort.RIGHT);
+
+    assertThat(student.plan().next()).isEqualTo(new Next.Review(MERGING));
+    study.proceed();
+    assertThat(student.take(Effort.RIGHT)).singleElement().isNotEqualTo(second.getFirst());
+    assertThat(student.plan().of(MERGING).isReady()).isTrue();
+    assertThat(study.progress("Ada").attempts()).as("reviews are not handed in").hasSize(2);
+
+    study.open(MERGING, Part.PRACTISE);
+    student.until(() -> student.lessons.practice().attemptProperty().get() != null);
     student.lessons.practice().another();
     student.solve(/* errs= */ true);
     assertThat(student.plan().of(MERGING).isReady()).as("after a later mistake").isTrue();
@@ -74,12 +85,13 @@ class StudyTest {
   void hintCostsNoPointButIsHelp() throws IOException {
     student.lessons.resume("corner");
     student.take(Effort.HINTS);
-    assertThat(student.lessons.bestScore("corner").orElseThrow().isFull()).isTrue();
-    assertThat(study.hasPassed("corner")).isFalse();
+    var best = study.work().bestScore("corner").orElseThrow();
+    assertThat(best.points()).isEqualTo(best.total());
+    assertThat(study.work().hasPassed("corner")).isFalse();
 
-    student.lessons.retake("corner");
+    student.lessons.restart();
     student.take(Effort.RIGHT);
-    assertThat(study.hasPassed("corner")).isTrue();
+    assertThat(study.work().hasPassed("corner")).isTrue();
   }
 
   @Test
@@ -100,7 +112,7 @@ class StudyTest {
   void problemLeadsToItsSceneAndContinueLeadsBackEvenIfNoMoreAreNeeded() {
     var topic = Course.withId("lamport").orElseThrow();
     var practice = student.lessons.practice();
-    student.model.activity().changeStudy(it -> it.withPractised(topic.id()));
+    student.model.work().add(new Fact(Fact.Kind.PRACTISED, topic.id()));
     study.open(topic, Part.PRACTISE);
     student.until(() -> practice.attemptProperty().get() != null);
     practice.attemptProperty().get().boxes().textProperty(0).set("1");
@@ -122,20 +134,17 @@ class StudyTest {
     student.take(Effort.RIGHT);
     study.proceed();
     student.solve(/* errs= */ false);
-    var before = student.model.settings().activity();
+    var before = study.work().entries();
     var question = student.model.gate().confirmation();
 
     study.askToForget();
     question.dismiss();
-    assertThat(student.model.settings().activity()).isEqualTo(before);
+    assertThat(study.work().entries()).isEqualTo(before);
     study.askToForget();
     question.confirm();
 
     student.until(() -> student.lessons.viewProperty().get() instanceof View.Choice);
-    assertThat(student.model.settings().activity())
-        .usingRecursiveComparison()
-        .ignoringFields("followedHints", "study.tab")
-        .isEqualTo(LabSettings.Activity.NONE);
+    assertThat(study.work().entries()).isEmpty();
     assertThat(student.lessons.practice().attemptProperty().get()).isNull();
     assertThat(student.plan().next())
         .isEqualTo(new Next.InTopic(Course.TOPICS.getFirst(), Part.WATCH));

@@ -1,8 +1,6 @@
 package hearsay.ui.model.settings;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -10,30 +8,22 @@ import org.junit.jupiter.api.Test;
 class SettingsActivityTest {
   @Test
   void olderSettingsHaveNoActivity() {
-    assertThat(SettingsJson.read("{\"arePanesKnown\": true}").activity())
+    assertThat(SettingsText.read("{\"arePanesKnown\": true}").activity())
         .isEqualTo(LabSettings.Activity.NONE);
   }
 
   @Test
   void activityKeepsItsOrderAndSurvivesSaving() {
     var settings =
-        SettingsJson.read(
+        SettingsText.read(
             """
-            {"activity": {"recentFiles": ["b", null, "", "a"], "completedLessons": ["decrements"]}}
+            {"activity": {"recentFiles": ["b", null, "", "a"], "study": {"tab": "study"}}}
             """);
     var activity = new UserActivity(settings.activity());
 
     assertThat(activity.recentFiles()).containsExactly(file("b"), file("a"));
-    assertThat(activity.completedLessons()).containsExactly("decrements");
-    assertThat(SettingsJson.read(new String(SettingsJson.write(settings), UTF_8)))
-        .isEqualTo(settings);
-  }
-
-  @Test
-  void anInvalidListElementIsReportedByTheNameOfItsList() {
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> SettingsJson.read("{\"activity\": {\"recentFiles\": [{}]}}"))
-        .withMessageContaining("recentFiles");
+    assertThat(activity.courseTabProperty().get()).isEqualTo("study");
+    assertThat(SettingsText.savedAndRead(settings)).isEqualTo(settings);
   }
 
   @Test

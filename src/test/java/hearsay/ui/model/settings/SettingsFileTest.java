@@ -59,15 +59,27 @@ class SettingsFileTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "",
-        "null",
-        "no json",
-        "[]",
         "{\"panes\":null}",
         "{\"scale\":1e300}",
         "{\"start\":{\"sight\":{\"zoom\":0}}}",
         "{\"start\":{\"size\":{\"width\":-1}}}"
       })
+  void aBadValueTakesItsDefaultAndIsReported(String content) throws IOException {
+    var file = file();
+    Files.createDirectories(file.path().getParent());
+    Files.writeString(file.path(), content);
+
+    var loaded = file.load();
+
+    assertThat(loaded.settings()).isEqualTo(LabSettings.DEFAULT);
+    assertThat(loaded.error()).isNotEmpty();
+    assertThat(file.path()).hasContent(content);
+    file.update(LabSettings.DEFAULT, CHANGED);
+    assertThat(file.load()).isEqualTo(new SettingsFile.Loaded(CHANGED, ""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "null", "no json", "[]"})
   void aBadFileIsKeptAsBadAndTold(String content) throws IOException {
     var file = file();
     Files.createDirectories(file.path().getParent());

@@ -1,9 +1,9 @@
 package hearsay.ui.model.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import hearsay.base.text.Texts;
+import java.util.ArrayList;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,7 +13,7 @@ class SettingsJsonTest {
   @Test
   void readsValuesAsPeopleTypeThem() {
     var settings =
-        SettingsJson.read(
+        SettingsText.read(
             """
             {"start": {"level": "expert", "isDark": "yes", "cluster": {"count": "7"}},
              "looks": {"keys": {"changed": {"PROJECTOR": "K", "UNKNOWN": "J"}}}}
@@ -26,7 +26,7 @@ class SettingsJsonTest {
 
   @Test
   void keyChosenForExpertIsKept() {
-    var settings = SettingsJson.read("{\"keys\": {\"changed\": {\"EXPERT\": \"J\"}}}");
+    var settings = SettingsText.read("{\"keys\": {\"changed\": {\"EXPERT\": \"J\"}}}");
 
     assertThat(settings.looks().keys().find("J")).contains(KeyCommand.EXPERT);
   }
@@ -39,13 +39,26 @@ class SettingsJsonTest {
     "looks, keys, 3",
     "looks, scale, true",
     "looks, language, []",
+    "looks, language, \"fr\"",
+    "looks, scale, 9",
+    "activity, recentFiles, [{}]",
     "panes, bottomTab, \"\""
   })
-  void namesTheInvalidSetting(String section, String name, String value) {
-    var json = "{\"%s\": {\"%s\": %s}}".formatted(section, name, value);
+  void invalidSettingIsNamedAndTheOthersStay(String section, String name, String value) {
+    var others =
+        """
+        {"start": {"cluster": {"rule": "or-set"}}, "looks": {"isMotionReduced": true},
+         "panes": {"rightWidth": 500}, "activity": {"followedHints": ["cut"]},
+         "notes": {"x": 1, "y": 2, "width": 300, "height": 400}}
+        """;
+    var start = "\"%s\": {".formatted(section);
+    var json = others.replace(start, start + "\"%s\": %s, ".formatted(name, value));
+    var refused = new ArrayList<String>();
+
+    var settings = SettingsJson.read(SettingsJson.parse(json), refused::add);
+
     var texts = Texts.of(SettingsJson.class, "settings");
-    assertThatIllegalArgumentException()
-        .isThrownBy(() -> SettingsJson.read(json))
-        .withMessage(texts.get("value", name, value.replace("\"", "")));
+    assertThat(refused).containsExactly(texts.get("value", name, value.replace("\"", "")));
+    assertThat(settings).isEqualTo(SettingsText.read(others));
   }
 }

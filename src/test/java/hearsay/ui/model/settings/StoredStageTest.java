@@ -1,6 +1,5 @@
 package hearsay.ui.model.settings;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,10 +41,9 @@ class StoredStageTest {
           "level": "LECTURE", "stage": "diagram" | "bottomTab": 1                         | DIAGRAM
           """)
   void settingsKeepTheirMeaning(String start, String panes, StageView stage) {
-    var settings = SettingsJson.read("{\"start\": {%s}, \"panes\": {%s}}".formatted(start, panes));
+    var settings = SettingsText.read("{\"start\": {%s}, \"panes\": {%s}}".formatted(start, panes));
 
     assertThat(new Appearance(settings).stageProperty().get()).isEqualTo(stage);
-    assertThat(SettingsJson.read(new String(SettingsJson.write(settings), UTF_8)))
-        .isEqualTo(settings);
+    assertThat(SettingsText.savedAndRead(settings)).isEqualTo(settings);
   }
 }

@@ -63,6 +63,7 @@ class MenusOnScreenTest {
                 model.sessions(),
                 model.storyFiles(),
                 model.lessons(),
+                model.workAlerts(),
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),

@@ -83,6 +83,7 @@ class ScaleWindowTest {
             model.sessions(),
             model.storyFiles(),
             model.lessons(),
+            model.workAlerts(),
             model.presentation(),
             model.timeline(),
             model.appearance(),

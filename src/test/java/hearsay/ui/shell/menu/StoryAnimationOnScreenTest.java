@@ -33,6 +33,7 @@ class StoryAnimationOnScreenTest {
                 model.sessions(),
                 model.storyFiles(),
                 model.lessons(),
+                model.workAlerts(),
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),

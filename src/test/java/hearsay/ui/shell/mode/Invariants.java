@@ -208,6 +208,7 @@ final class Invariants {
     var lessons = lab.lessons();
     var lesson = lessons.key().filter(_ -> lessons.isPlaying());
     return switch (next) {
+      case StudyPlan.Next.Review(var topic) -> lesson.filter(topic.lesson()::equals).isPresent();
       case StudyPlan.Next.InTopic(var topic, var part) ->
           switch (part) {
             case WATCH ->

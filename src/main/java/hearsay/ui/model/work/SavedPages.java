@@ -1,19 +1,17 @@
-package hearsay.ui.model.lesson;
+package hearsay.ui.model.work;
 
 import hearsay.engine.crdt.Item;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Form;
+import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.expression.Value;
-import hearsay.teach.lesson.grade.BundledVersions;
-import hearsay.teach.lesson.grade.LessonHash;
-import hearsay.teach.lesson.grade.LessonStamp;
+import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.play.AnswerKey;
 import hearsay.teach.lesson.play.PageVisit;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
-import hearsay.ui.model.settings.SavedAttempt;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,23 +20,27 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Converts a student's work on a lesson's pages to and from the form that the settings store.
-final class SavedPages {
+/// Converts a student's work on a lesson's pages to and from the form that is stored.
+public final class SavedPages {
   private SavedPages() {}
 
-  static SavedAttempt.Page of(PageVisit visit) {
+  public static List<SavedAttempt.Page> of(Lesson lesson, List<PageVisit> visits) {
+    return IntStream.range(0, visits.size())
+        .mapToObj(page -> of(lesson.pages().get(page).task(), visits.get(page)))
+        .toList();
+  }
+
+  private static SavedAttempt.Page of(Task task, PageVisit visit) {
     var answer = visit.answer();
     var outcome = visit.outcome();
     var options = outcome == null ? List.<Boolean>of() : outcome.key().rightOptions();
     return new SavedAttempt.Page(
+        SavedAnswers.Work.of(task, visit),
         answer == null ? null : words(answer.prediction()),
-        answer == null ? "" : answer.reason(),
         outcome == null ? null : words(outcome.key().right()),
         IntStream.rangeClosed(1, options.size()).filter(it -> options.get(it - 1)).boxed().toList(),
         visit.hints(),
-        visit.moves(),
-        visit.isSolutionShown(),
-        visit.isSkipped());
+        visit.moves());
   }
 
   private static List<String> words(Value value) {
@@ -55,13 +57,12 @@ final class SavedPages {
   }
 
   /// Returns the checkpoint from which an attempt continues; empty if it does not fit the lesson.
-  static Optional<Progress> read(SavedAttempt saved, Lesson lesson) {
+  public static Optional<Progress> read(SavedAttempt saved, Lesson lesson) {
     int entered = saved.pages().size();
     int pages = lesson.pages().size();
-    var stamp = new LessonStamp(saved.hash(), saved.seed().value());
-    boolean fits =
-        saved.hash().equals(LessonHash.of(lesson)) || BundledVersions.isRewordedAs(stamp, lesson);
-    if (!fits || entered > pages || entered < (saved.isFinished() ? pages : 1)) {
+    if (!saved.version().fits(lesson)
+        || entered > pages
+        || entered < (saved.isFinished() ? pages : 1)) {
       return Optional.empty();
     }
     var visits = new ArrayList<PageVisit>();
@@ -74,8 +75,8 @@ final class SavedPages {
     }
     return Optional.of(
         saved.isFinished()
-            ? new Progress(entered, Phase.FINISHED, visits, false, false)
-            : new Progress(entered - 1, Phase.ENTERING, visits, false, false));
+            ? new Progress(entered, Phase.FINISHED, visits, false, false, saved.review())
+            : new Progress(entered - 1, Phase.ENTERING, visits, false, false, saved.review()));
   }
 
   private static PageVisit visit(SavedAttempt.Page page, Lesson lesson, int index) {
@@ -83,7 +84,7 @@ final class SavedPages {
     PageVisit.Outcome outcome = null;
     if (lesson.pages().get(index).task() instanceof Question question) {
       if (page.answer() != null) {
-        answer = new PageVisit.Answer(value(page.answer(), question, 1), page.reason());
+        answer = new PageVisit.Answer(value(page.answer(), question, 1), page.work().reason());
       }
       if (page.right() != null) {
         int choices = question.form() == Form.CHOICE ? question.options().size() : 0;
@@ -97,11 +98,11 @@ final class SavedPages {
     return new PageVisit(
         0,
         page.hints(),
-        page.isSolutionShown(),
+        page.work().isSolutionShown(),
         answer,
         outcome,
         0,
-        page.isSkipped(),
+        page.work().isSkipped(),
         page.moves());
   }
 

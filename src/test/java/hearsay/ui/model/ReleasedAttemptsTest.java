@@ -9,6 +9,7 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.StudyPlan.Standing;
 import hearsay.ui.model.settings.SettingsFile;
+import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +20,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Opens the attempts of a release whose lessons have since been reworded.
+/// Opens the attempts of a release whose lessons have since changed.
 @Tag("long")
-class RewordedLessonsTest {
+class ReleasedAttemptsTest {
   private static final Path RELEASED =
       Path.of("src/test/resources/hearsay/released/c565a9246/settings.json");
   private static final Duration FRAME = Duration.ofMillis(100);
+
+  private static void awaitLesson(PulsedLab lab, MemoryHost host) {
+    lab.until(
+        () -> {
+          host.scheduler().sleep(FRAME);
+          lab.sleep(FRAME.toNanos());
+          return lab.model().lessons().viewProperty().get() instanceof View.Playing;
+        });
+  }
 
   @ParameterizedTest
   @CsvSource({
@@ -42,13 +52,13 @@ class RewordedLessonsTest {
       var host = new MemoryHost();
       try (var lab = new PulsedLab(ClusterSettings.of(1).withHost(host), settings)) {
         var lessons = lab.model().lessons();
+        StudentWork.opening(file.openWork()).accept(lab.model().work());
         lessons.resume(id);
-        lab.until(
-            () -> {
-              host.scheduler().sleep(FRAME);
-              lab.sleep(FRAME.toNanos());
-              return lessons.viewProperty().get() instanceof View.Playing;
-            });
+        awaitLesson(lab, host);
+        for (var notice : List.copyOf(lab.model().notices().shown())) {
+          notice.action().run(); // the lesson has changed in more than its words
+          awaitLesson(lab, host);
+        }
 
         var playing = (View.Playing) lessons.viewProperty().get();
         assertThat(playing.progress().phase()).isEqualTo(Phase.FINISHED);

@@ -1,0 +1,55 @@
+package hearsay.ui.model.settings;
+
+import hearsay.ui.model.work.Entry.Dated;
+import hearsay.ui.model.work.WorkStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A store that takes over the progress which an earlier release has left in the settings. The
+/// settings lose it only once the store has it. Until then, each read includes it.
+record ProgressMigration(SettingsFile settings, WorkStore store) implements WorkStore {
+  private static final Logger LOG = LoggerFactory.getLogger(ProgressMigration.class);
+
+  @Override
+  public Contents read() throws IOException {
+    // In this order, so that another window's migration leaves the progress in one or the other.
+    var progress = settings.releasedProgress();
+    long millis = progress.isEmpty() ? 0 : Files.getLastModifiedTime(settings.path()).toMillis();
+    var stored = store.read();
+    if (progress.isEmpty()) {
+      return stored;
+    }
+    var ids = stored.entries().stream().map(it -> it.entry().id()).collect(Collectors.toSet());
+    var found = ReleasedProgress.of(progress.get(), millis);
+    var fresh = found.stream().filter(it -> !ids.contains(it.entry().id())).toList();
+    try {
+      if (!fresh.isEmpty()) {
+        store.append(fresh);
+      }
+      settings.dropReleasedProgress(progress.get()::equals);
+    } catch (IOException e) {
+      LOG.debug("The progress stays in {}", settings.path(), e);
+    }
+    var all = Stream.concat(stored.entries().stream(), fresh.stream()).toList();
+    return new Contents(all, stored.damaged(), stored.wasErased());
+  }
+
+  @Override
+  public void append(List<Dated> entries) throws IOException {
+    store.append(entries);
+  }
+
+  @Override
+  public void erase() throws IOException {
+    store.erase();
+    Files.deleteIfExists(settings.badFile());
+    if (settings.releasedProgress().isPresent()) {
+      settings.dropReleasedProgress(_ -> true);
+    }
+  }
+}
