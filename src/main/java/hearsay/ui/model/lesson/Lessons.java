@@ -256,16 +256,16 @@ public final class Lessons {
     }
   }
 
-  /// Offers answers that the lesson as it is now cannot show.
+  /// Offers answers that the lesson as it is now cannot show. Released settings kept no lesson.
   private void offerEarlier(String why, SavedAttempt attempt) {
-    if (attempts().text(attempt).isPresent()) {
-      notices.add(
-          new Notice(
-              TEXTS.phrase(why),
-              TEXTS.phrase("lesson.earlier.open"),
-              () -> openEarlier(attempt),
-              true));
-    }
+    notices.add(
+        attempts().text(attempt).isPresent()
+            ? new Notice(
+                TEXTS.phrase(why),
+                TEXTS.phrase("lesson.earlier.open"),
+                () -> openEarlier(attempt),
+                true)
+            : Notice.info(TEXTS.phrase(why), TEXTS.phrase("lesson.earlier.file")));
   }
 
   /// Ends any lesson without keeping it, and forgets the student's name.
