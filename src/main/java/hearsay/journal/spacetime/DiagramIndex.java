@@ -2,7 +2,6 @@ package hearsay.journal.spacetime;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -126,7 +125,7 @@ public final class DiagramIndex {
 
   private void readRule(ClusterSnapshot cluster) {
     hasOperations = cluster.broadcasts().isPresent();
-    isPnCounter = cluster.rule() == Rule.PN && !cluster.isTraced();
+    isPnCounter = EntryVector.suits(cluster);
     usesClocks = cluster.rule().usesClocks() && !cluster.rule().isCustom();
   }
 

@@ -1,6 +1,5 @@
 package hearsay.journal.spacetime;
 
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.causality.Timestamp;
 import hearsay.journal.description.Entry;
 import hearsay.journal.description.Replicas;
@@ -15,13 +14,19 @@ import java.util.function.Function;
 final class EntryVector {
   private EntryVector() {}
 
+  /// Whether a cluster's states and messages consist of a PN-counter's entries.
+  static boolean suits(ClusterSnapshot cluster) {
+    return switch (cluster.rule().type()) {
+      case PN -> !cluster.rule().isOperationBased() && !cluster.isTraced();
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
+    };
+  }
+
   /// Returns the vector, or empty for another rule, for too many nodes, or if a restarted node has
   /// an entry that no place could name.
   static Optional<String> of(
       ClusterSnapshot cluster, List<String> nodes, Function<Replicas, List<Entry>> entries) {
-    if (cluster.rule() != Rule.PN
-        || cluster.isTraced()
-        || nodes.size() > Replicas.MAX_ROW_ENTRIES) {
+    if (!suits(cluster) || nodes.size() > Replicas.MAX_ROW_ENTRIES) {
       return Optional.empty();
     }
     var replicas = Replicas.of(cluster);
