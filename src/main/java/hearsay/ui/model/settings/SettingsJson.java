@@ -30,7 +30,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The JSON form of [LabSettings]. Missing and invalid settings get their defaults, and unknown
 /// ones are ignored.
 final class SettingsJson {
-  private static final Texts TEXTS = Texts.of(SettingsJson.class, "settings");
+  private static final Texts SETTINGS = Texts.of(SettingsJson.class, "settings");
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS, JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -148,7 +148,7 @@ final class SettingsJson {
             to.remove(name);
             var text = value.isString() ? value.asString() : value.toString();
             refused.accept(
-                TEXTS.get("value", name, value.isObject() ? "{…}" : Printable.shortened(text)));
+                SETTINGS.get("value", name, value.isObject() ? "{…}" : Printable.shortened(text)));
           }
         });
   }
@@ -220,6 +220,6 @@ final class SettingsJson {
   }
 
   private static IllegalArgumentException error(String key, Object... arguments) {
-    return new IllegalArgumentException(TEXTS.get(key, arguments));
+    return new IllegalArgumentException(SETTINGS.get(key, arguments));
   }
 }
