@@ -52,6 +52,7 @@ public final class QuestionController {
     var text = confirmation.questionProperty();
     questionText.textProperty().bind(text);
     question.accessibleTextProperty().bind(text);
+    keep.accessibleHelpProperty().bind(text); // it takes the focus, and so speaks the question
     restart.textProperty().bind(confirmation.answerProperty());
     discard.textProperty().bind(confirmation.alternativeProperty());
     Visibility.bind(discard, confirmation.alternativeProperty().isNotEmpty());
