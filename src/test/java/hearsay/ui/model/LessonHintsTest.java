@@ -43,6 +43,7 @@ class LessonHintsTest {
       Map.ofEntries(
           entry("(?:\\+ on|increment) (n\\d)( twice)?", LessonHintsTest::increment),
           entry("(n\\d)–(n\\d)", LessonHintsTest::clickLink),
+          entry("every link of (n\\d) except the one to (n\\d)", LessonHintsTest::cutOthers),
           entry("between (n\\d) and (n\\d)", LessonHintsTest::clickLink),
           entry("(add|remove) (milk|eggs|bread) at (n\\d)", LessonHintsTest::edit),
           entry("(add|subtract) 1 at (n\\d)", LessonHintsTest::edit),
@@ -134,6 +135,15 @@ class LessonHintsTest {
 
   private static List<String> nodes(String text) {
     return NODE.matcher(text).results().map(MatchResult::group).distinct().toList();
+  }
+
+  private static void cutOthers(LessonDriver user, MatchResult found) {
+    for (var peer : user.lab.now().nodes().keySet()) {
+      if (!peer.equals(found.group(1)) && !peer.equals(found.group(2))) {
+        user.model.links().toggle(new Link(found.group(1), peer));
+        user.lab.pulse();
+      }
+    }
   }
 
   private static void increment(LessonDriver user, MatchResult found) {
