@@ -111,8 +111,13 @@ class BundledVersionsTest {
     }
   }
 
+  /// The releases before saved answers kept no attempts either.
+  static Stream<Path> changedWithAttempts() throws IOException {
+    return changed().stream().filter(BundledVersionsTest::savesAnswers);
+  }
+
   @ParameterizedTest
-  @MethodSource("changed")
+  @MethodSource("changedWithAttempts")
   void anAttemptStaysValidOnlyIfItsLessonWasJustReworded(Path file) {
     var released = read(file);
     var today = current(released.id());
