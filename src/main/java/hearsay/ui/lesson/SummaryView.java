@@ -76,7 +76,7 @@ record SummaryView(Lessons lessons, View.Playing playing) {
   }
 
   private Node standing(CourseTopic topic) {
-    var text = label(lessons.study().describe(topic, CourseTopic.Part.TRY), "lesson-hint");
+    var text = label(lessons.study().describe(topic), "lesson-hint");
     text.setId("lessonStanding");
     return text;
   }

@@ -250,7 +250,7 @@ public final class PracticePane extends BorderPane {
             ? String.join(
                 " ", TEXTS.get("start.diagram"), exercise.format(), TEXTS.get("start.keys"))
             : leadsOn && isNeeded
-                ? study.describe(Course.ofProblems(practice.topic()), Part.PRACTISE)
+                ? study.describe(Course.ofProblems(practice.topic()))
                 : marking.isSolved() ? TEXTS.get("next") : marking.detail());
   }
 

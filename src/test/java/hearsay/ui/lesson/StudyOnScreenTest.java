@@ -3,7 +3,6 @@ package hearsay.ui.lesson;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.teach.course.Course;
-import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -52,8 +51,7 @@ class StudyOnScreenTest {
     }
 
     var study = student.lessons().study();
-    assertThat(lab.text("#lessonStanding"))
-        .isEqualTo(lab.onFx(() -> study.describe(topic, Part.TRY)));
+    assertThat(lab.text("#lessonStanding")).isEqualTo(lab.onFx(() -> study.describe(topic)));
     assertThat(lab.isShown(".lesson-score .lesson-tick")).isFalse();
     student.press("#lessonContinue");
     student.until(now -> now.shownPage() == 0);
@@ -162,7 +160,7 @@ class StudyOnScreenTest {
             }
           });
       student.press("#practice-check");
-      var standing = lab.onFx(() -> student.lessons().study().describe(topic, Part.PRACTISE));
+      var standing = lab.onFx(() -> student.lessons().study().describe(topic));
       assertThat(lab.text("#practiceDetail")).isEqualTo(standing);
       student.press("#practice-continue");
     }

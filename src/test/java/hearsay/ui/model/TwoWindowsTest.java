@@ -123,6 +123,10 @@ class TwoWindowsTest {
       return lessons.viewProperty().get() instanceof View.Playing it ? it.progress().phase() : null;
     }
 
+    int pages() {
+      return ((View.Playing) lessons.viewProperty().get()).lesson().pages().size();
+    }
+
     boolean warns(String key) {
       return model.notices().shown().stream()
           .anyMatch(it -> it.problem() instanceof Phrase phrase && phrase.key().equals(key));
@@ -188,9 +192,13 @@ class TwoWindowsTest {
       case 11 -> practise(window);
       default -> {
         toQuestion(window);
+        int pages = window.pages();
         var answer = answer(window);
-        window.lab.until(() -> window.shows(answer));
-        note(window, answer);
+        // An edit that arrives just now may remove the page before its answer is shown.
+        window.lab.until(() -> window.shows(answer) || window.pages() < pages);
+        if (window.shows(answer)) {
+          note(window, answer);
+        }
       }
     }
     windows.get(index).settle();

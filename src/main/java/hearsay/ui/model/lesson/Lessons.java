@@ -604,7 +604,7 @@ public final class Lessons {
     comparison.onFrame();
     votes.onFrame();
     practice.onFrame();
-    study.scenes().onFrame();
+    study.onFrame();
     pulseNanos = realNanos;
     if (isCovered()) {
       return;
@@ -623,7 +623,9 @@ public final class Lessons {
       }
       show();
     }
-    reloader.onFrame(realNanos, view.get()).ifPresent(this::revise);
+    // The pane may still show the version before, while that is being saved.
+    var shown = view.get() instanceof View.Playing ? openView() : view.get();
+    reloader.onFrame(realNanos, shown).ifPresent(this::revise);
   }
 
   /// Switches to a reloaded version of the lesson and continues from the displayed page.

@@ -23,12 +23,14 @@ import org.jspecify.annotations.Nullable;
 /// records what the student shows in them. Application thread only.
 public final class Study {
   private static final Texts STUDY = Texts.of(Study.class, "study");
+  private static final long REPLAN_MILLIS = 10_000;
 
   private final Lessons lessons;
   private final TopicScenes scenes;
   private final StudentWork work;
   private final Confirmation confirmation;
   private final ReadOnlyObjectWrapper<StudyPlan> plan = new ReadOnlyObjectWrapper<>();
+  private long plannedMillis;
 
   Study(Lessons lessons, TopicScenes scenes, StudentWork work, Confirmation confirmation) {
     this.lessons = lessons;
@@ -67,8 +69,17 @@ public final class Study {
     return scenes;
   }
 
+  /// A review also becomes due with time.
+  void onFrame() {
+    scenes.onFrame();
+    if (System.currentTimeMillis() - plannedMillis > REPLAN_MILLIS) {
+      update();
+    }
+  }
+
   private void update() {
-    var now = StudyPlan.of(lessons.attempts(), System.currentTimeMillis());
+    plannedMillis = System.currentTimeMillis();
+    var now = StudyPlan.of(lessons.attempts(), plannedMillis);
     if (!now.equals(plan.get())) {
       plan.set(now);
     }
@@ -80,7 +91,8 @@ public final class Study {
   }
 
   private void followLesson(View view) {
-    if (view instanceof View.Playing) {
+    // A review comes between other things, so the student's place stays where it was.
+    if (view instanceof View.Playing(_, var progress) && !progress.isReview()) {
       var key = lessons.key().orElseThrow();
       var topic = Course.ofLesson(key);
       if (topic.isPresent()) {
@@ -160,17 +172,22 @@ public final class Study {
   }
 
   /// Says at the end of a part that its topic is ready, or what that still needs.
-  public String describe(CourseTopic topic, Part ended) {
+  public String describe(CourseTopic topic) {
     var standing = plan.get().of(topic);
     if (standing.isReady()) {
       return STUDY.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size());
     }
-    if (standing.isPassed() || (ended == Part.PRACTISE && !standing.isDone(ended))) {
-      return STUDY.get("needs.problems", StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow());
+    int problems = StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow();
+    if (standing.isPassed()) {
+      return STUDY.get("needs.problems", problems);
     }
-    return standing.missed() > 0
-        ? STUDY.get("needs.review", standing.missed())
-        : STUDY.get("needs.lesson");
+    var lesson =
+        standing.missed() > 0
+            ? STUDY.get("needs.review", standing.missed(), StudyPlan.REVIEW_DELAY.toMinutes())
+            : STUDY.get("needs.lesson");
+    return standing.isDone(Part.PRACTISE)
+        ? lesson
+        : lesson + " " + STUDY.get("needs.also", problems);
   }
 
   /// The topic of the open lesson, unless that is a further lesson or a teacher's file.

@@ -65,13 +65,17 @@ class StudyTest {
     var second = student.take(Effort.ONE_MISTAKE);
     assertThat(second).singleElement().isNotEqualTo(first.getFirst());
     proceedTo(Course.TOPICS.get(3), Part.WATCH);
-    study.open(Course.TOPICS.get(3), Part.TRY);
+    var lamport = Course.withId("lamport").orElseThrow();
+    study.open(lamport, Part.TRY);
     student.take(Effort.RIGHT);
 
     assertThat(student.plan().next()).isEqualTo(new Next.Review(MERGING));
     study.proceed();
     assertThat(student.take(Effort.RIGHT)).singleElement().isNotEqualTo(second.getFirst());
     assertThat(student.plan().of(MERGING).isReady()).isTrue();
+    assertThat(student.plan().next())
+        .as("back from the review")
+        .isEqualTo(new Next.InTopic(lamport, Part.PRACTISE));
     assertThat(study.progress("Ada").attempts()).as("reviews are not handed in").hasSize(2);
 
     study.open(MERGING, Part.PRACTISE);
