@@ -30,8 +30,8 @@ public enum FileKind {
   LESSON(".yaml", ".yml"),
   PRESET(".preset"),
   RULE(".py", ".java"),
-  /// A student's stored answers, or a copy of them.
-  WORK(".work"),
+  /// A file from *Save my progress*, or from the store of a student's work.
+  PROGRESS,
   /// A word processor's file, slides or a PDF.
   DOCUMENT,
   /// A web page, such as one that Hearsay has exported.
@@ -48,6 +48,9 @@ public enum FileKind {
               + "(?:\\[Content_Types]|_rels/|docProps/|word/|ppt/|mimetype|Index[./])");
 
   private static final Pattern PAGE_START = Pattern.compile("(?i)<!doctype html|<html");
+
+  private static final Pattern PROGRESS_START =
+      Pattern.compile("Hearsay (?:progress|work), format ");
 
   /// A list of steps, which every lesson has and no story.
   private static final Pattern LESSON_STEPS = Pattern.compile("steps\\h*+:\\h*+(?:$|[#\\[])");
@@ -113,8 +116,8 @@ public enum FileKind {
     if (lines.isEmpty() || lines.getFirst().indexOf('\0') >= 0) {
       return named;
     }
-    if (lines.getFirst().startsWith("Hearsay work, format ")) {
-      return WORK;
+    if (PROGRESS_START.matcher(lines.getFirst()).lookingAt()) {
+      return PROGRESS;
     }
     if (count(lines, LESSON_STEPS) > 0 && count(lines, LESSON_KEY) > 0) {
       return LESSON;
@@ -134,7 +137,7 @@ public enum FileKind {
       return PRESET;
     }
     return switch (named) {
-      case STORY, WORK -> named;
+      case STORY -> STORY;
       case LESSON -> story.hasScene() || story.hasStep() || story.isValid() ? STORY : LESSON;
       case PRESET -> story.isCertain() ? STORY : PRESET;
       default -> story.isCertain() || story.isLikely() ? STORY : UNKNOWN;

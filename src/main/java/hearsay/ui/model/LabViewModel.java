@@ -25,6 +25,7 @@ import hearsay.ui.model.gossip.GossipViewModel;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.ProgressFiles;
 import hearsay.ui.model.lesson.ShownPage;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TeacherNotes;
@@ -103,6 +104,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Appearance appearance;
   private final UserActivity activity;
   private final StudentWork work = new StudentWork();
+  private final ProgressFiles progressFiles;
   private final WorkAlerts workAlerts;
   private final PaneChoice panes;
   private final InspectorOpener inspector;
@@ -231,7 +233,8 @@ public final class LabViewModel implements AutoCloseable {
     var scenes = new TopicScenes(run, modes, presenting, work, this::frameNanos, run()::watch);
     picks = new Picks(run, presentation, presenting);
     lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity, work, scenes);
-    workAlerts = new WorkAlerts(work, sessions, modes, captions, notices, announcer);
+    progressFiles = new ProgressFiles(work, lessons, sessions, captions, notices);
+    workAlerts = new WorkAlerts(progressFiles, modes, notices);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
     storyPlayer.setOnOpened(
@@ -250,7 +253,6 @@ public final class LabViewModel implements AutoCloseable {
     }
     updater = isBeside ? null : new PresentationUpdater(this);
     followLessons();
-    new PracticePlayback(this);
     announceChanges();
   }
 
@@ -277,11 +279,13 @@ public final class LabViewModel implements AutoCloseable {
                     && !storyPlayer.ownsRun()
                     && (lessons.isPlaying() || !lessons.isOpen())));
     lessons.viewProperty().subscribe(this::followLesson);
+    new PracticePlayback(this);
   }
 
   private void announceChanges() {
     announceScenes();
     work.setListener(workAlerts);
+    notices.setOnAdded(notice -> announcer.announce(notice.text()));
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
@@ -395,6 +399,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public StudentWork work() {
     return work;
+  }
+
+  public ProgressFiles progressFiles() {
+    return progressFiles;
   }
 
   public WorkAlerts workAlerts() {

@@ -1,56 +1,34 @@
 package hearsay.ui.model;
 
-import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
-import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.lesson.ProgressFiles;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.ModeSwitch;
-import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.mode.UnsavedWork;
-import hearsay.ui.model.session.Sessions;
-import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.StudentWork;
-import hearsay.ui.model.work.WorkLog;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Shows and speaks each failure of the store of a student's work, and saves a copy elsewhere in
-/// its place. Application thread only.
+/// Reports each failure of the store of a student's work, and offers to save a progress file
+/// instead. Application thread only.
 public final class WorkAlerts implements StudentWork.Listener {
   private static final Texts TEXTS = Texts.of(WorkAlerts.class);
 
-  private final StudentWork work;
-  private final Sessions sessions;
+  private final ProgressFiles files;
   private final ModeSwitch modes;
-  private final Captions captions;
   private final Notices notices;
-  private final Announcer announcer;
 
   private Object folder = "";
   private @Nullable Notice unsaved;
 
-  /// What the last copy holds.
-  private Set<Dated> copied = Set.of();
-
-  WorkAlerts(
-      StudentWork work,
-      Sessions sessions,
-      ModeSwitch modes,
-      Captions captions,
-      Notices notices,
-      Announcer announcer) {
-    this.work = work;
-    this.sessions = sessions;
+  WorkAlerts(ProgressFiles files, ModeSwitch modes, Notices notices) {
+    this.files = files;
     this.modes = modes;
-    this.captions = captions;
     this.notices = notices;
-    this.announcer = announcer;
   }
 
   /// Sets the folder that the messages name.
@@ -64,11 +42,13 @@ public final class WorkAlerts implements StudentWork.Listener {
       var problem =
           reason.isEmpty()
               ? TEXTS.phrase("work.stalled", folder)
-              : TEXTS.phrase("work.unsaved", folder, reason);
+              : TEXTS.phrase("work.unsaved", reason, folder);
       unsaved =
           new Notice(
-              problem, TEXTS.phrase("work.elsewhere"), () -> saveCopy(modes.dialogs(), () -> {}));
-      tell(unsaved);
+              problem,
+              TEXTS.phrase("work.elsewhere"),
+              () -> files.save(modes.dialogs(), this::onSaved));
+      notices.addUrgent(unsaved);
     }
   }
 
@@ -93,54 +73,14 @@ public final class WorkAlerts implements StudentWork.Listener {
   }
 
   private void warn(Phrase problem, String remedy) {
-    tell(Notice.warning(problem, TEXTS.phrase(remedy)));
+    notices.addUrgent(Notice.warning(problem, TEXTS.phrase(remedy)));
   }
 
-  private void tell(Notice notice) {
-    notices.addLasting(notice);
-    announcer.announce(notice.text());
-  }
-
-  /// Returns the work that is neither in the store nor in a copy.
+  /// Returns the work that is neither in the store nor in a progress file.
   List<UnsavedWork> unsaved() {
-    return copied.containsAll(work.unsavedWork())
+    var name = TEXTS.phrase("work.name", folder);
+    return files.isAllSaved()
         ? List.of()
-        : List.of(
-            new UnsavedWork(
-                new UnsavedWork.Answers(), TEXTS.phrase("work.name", folder), this::saveCopy));
-  }
-
-  private void saveCopy(SaveDialogs dialogs, Runnable then) {
-    dialogs.chooseFile(
-        "my-answers" + WorkLog.EXTENSION,
-        file -> {
-          var entries = work.get().entries();
-          sessions.export(
-              file,
-              _ -> {
-                AtomicFile.write(file, out -> out.write(WorkLog.bytes(entries, true)));
-                return TEXTS.get("work.copied");
-              },
-              () -> {
-                copied = Set.copyOf(entries);
-                onSaved();
-                then.run();
-              });
-        });
-  }
-
-  /// Reads a copy, which blocks, and returns what adds it to the student's work.
-  public Runnable load(Path file) throws IOException {
-    var copy = WorkLog.read(file);
-    return () -> {
-      work.addAll(copy.entries());
-      if (copy.damage().isEmpty()) {
-        captions.showText(TEXTS.phrase("work.added"));
-      } else {
-        warn(
-            TEXTS.phrase("work.damaged", new ProcessNames.Verbatim(file.toString())),
-            "work.damaged.remedy");
-      }
-    };
+        : List.of(new UnsavedWork(new UnsavedWork.Answers(), name, files::save));
   }
 }

@@ -91,7 +91,7 @@ public final class LabWindow {
             viewModel.sessions(),
             viewModel.storyFiles(),
             viewModel.lessons(),
-            viewModel.workAlerts(),
+            viewModel.progressFiles(),
             viewModel.presentation(),
             viewModel.timeline(),
             viewModel.appearance(),

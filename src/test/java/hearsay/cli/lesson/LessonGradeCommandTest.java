@@ -127,7 +127,7 @@ class LessonGradeCommandTest {
     topics.put("replicas", Readiness.READY);
     topics.put("merging", Readiness.BEGUN);
     var file = directory.resolve(student + " - Hearsay progress.txt");
-    new SavedProgress(student, topics, List.of()).save(file);
+    Files.writeString(file, new SavedProgress(student, topics, List.of()).text());
     return file;
   }
 

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Named.named;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.story.FileKind;
 import hearsay.teach.course.Course;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.Problem;
+import hearsay.teach.lesson.grade.ProgressTable;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.grade.SavedProgress;
 import hearsay.teach.lesson.play.Phase;
@@ -24,6 +26,7 @@ import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -424,6 +427,8 @@ class KeptAnswersTest {
         LESSON.substring(0, LESSON.indexOf("  - say: {en: Second.}"))
             + LESSON.substring(LESSON.indexOf("claims:")));
     played.lab().until(() -> isWaitingForStudent() && played.view().lesson().pages().size() == 1);
+    played.write(LESSON);
+    played.lab().until(() -> isWaitingForStudent() && played.view().lesson().pages().size() == 2);
     quitAndStart();
     assertThat(lessons.study().progress("").attempts())
         .extracting(SavedProgress.Attempt::answers)
@@ -463,6 +468,31 @@ class KeptAnswersTest {
   }
 
   @Test
+  void progressFileIsGradedAndBringsForgottenAnswersBack() throws IOException {
+    lessons.answer().reasonProperty().set("Çünkü\nHearsay work, format 1");
+    finish();
+    var homework = answers();
+    var file = Files.createDirectory(folder.resolve("class")).resolve("progress.txt");
+    var isSaved = new AtomicBoolean();
+    lessons.handIn().studentProperty().set("Ada");
+    model.progressFiles().save((_, then) -> then.accept(file), () -> isSaved.set(true));
+    played.lab().until(isSaved::get);
+    Files.writeString(file, Files.readString(file).replace("\n", "\r\n"), StandardCharsets.UTF_16);
+
+    var table = ProgressTable.of(file.getParent(), List.of(Course.TOPICS.getFirst().id()));
+    assertThat(table.rows()).singleElement().satisfies(row -> assertThat(row).startsWith("Ada"));
+    assertThat(table.warnings()).isEmpty();
+    assertThat(FileKind.of(file)).isEqualTo(FileKind.PROGRESS);
+
+    forget();
+    model.progressFiles().load(file).run();
+    assertThat(model.notices().shown()).isEmpty();
+    quitAndStart();
+    played.open(LESSON, Phase.FINISHED);
+    assertThat(answers()).isEqualTo(homework);
+  }
+
+  @Test
   void failedSaveIsShownAndSpokenAndACopyBringsTheAnswersBack() throws IOException {
     played.close();
     var store = settings().workFolder();
@@ -478,7 +508,7 @@ class KeptAnswersTest {
     var notice = model.notices().shown().getLast();
     assertThat(said).anyMatch(it -> it.contains(notice.text()));
 
-    var copy = folder.resolve("copy.work");
+    var copy = folder.resolve("progress.txt");
     model.modes().setDialogs((_, then) -> then.accept(copy));
     var hasQuit = new AtomicBoolean();
     assertThat(model.run().mayQuit(() -> hasQuit.set(true))).isFalse();
@@ -490,7 +520,7 @@ class KeptAnswersTest {
     played.close();
     Files.delete(store);
     start();
-    model.workAlerts().load(copy).run();
+    model.progressFiles().load(copy).run();
     quitAndStart();
     then(lessons.study()::proceed, Phase.ASKING);
     assertThat(answers()).isEqualTo(homework);

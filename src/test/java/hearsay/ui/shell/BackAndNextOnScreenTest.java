@@ -268,7 +268,7 @@ class BackAndNextOnScreenTest {
                     model.sessions(),
                     model.storyFiles(),
                     model.lessons(),
-                    model.workAlerts(),
+                    model.progressFiles(),
                     model.presentation(),
                     model.timeline(),
                     model.appearance(),

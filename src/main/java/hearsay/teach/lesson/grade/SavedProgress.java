@@ -2,11 +2,9 @@ package hearsay.teach.lesson.grade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Texts;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -30,8 +28,8 @@ import java.util.zip.CRC32;
 ///   recent first
 public record SavedProgress(
     String student, SequencedMap<String, Readiness> topics, List<Attempt> attempts) {
-  /// Room for over 10,000 attempts.
-  static final int MAX_BYTES = 20_000_000;
+  /// Room for thousands of attempts.
+  public static final int MAX_BYTES = 20_000_000;
 
   private static final Texts TEXTS = Texts.of(SavedProgress.class);
   private static final int FORMAT = 1;
@@ -67,12 +65,8 @@ public record SavedProgress(
     attempts = List.copyOf(attempts);
   }
 
-  /// Writes the file in UTF-8.
-  public void save(Path file) throws IOException {
-    AtomicFile.write(file, out -> out.write(text().getBytes(UTF_8)));
-  }
-
-  String text() {
+  /// Returns the part of the file that the grader reads. Other text may follow it.
+  public String text() {
     var text = new StringBuilder("Hearsay progress, format " + FORMAT + "\n");
     text.append(SavedAnswers.line("Student", student)).append('\n');
     topics.forEach((id, state) -> text.append(SavedAnswers.line("Topic " + id, state.text())));

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import javafx.collections.FXCollections;
 import javafx.collections.ObservableList;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +31,9 @@ public final class Notices {
   /// Recent protocol violations, keyed by remote host. The least recent entry comes first.
   private final LinkedHashMap<String, ProtocolErrors> protocolErrors = new LinkedHashMap<>();
 
-  private final Set<Notice> lasting = new HashSet<>();
+  private final Set<Notice> urgent = new HashSet<>();
 
+  private Consumer<Notice> onAdded = _ -> {};
   private long nowNanos;
   private @Nullable Notice refusal;
 
@@ -39,6 +41,11 @@ public final class Notices {
 
   public ObservableList<Notice> shown() {
     return shown;
+  }
+
+  /// Sets what hears of each new notice.
+  public void setOnAdded(Consumer<Notice> listener) {
+    onAdded = listener;
   }
 
   public void dismiss(Notice notice) {
@@ -54,13 +61,19 @@ public final class Notices {
       shown.removeFirst();
     }
     shown.add(notice);
+    onAdded.accept(notice);
   }
 
-  /// Like [#add], for a notice that is not about the cluster, and so outlasts [#clear].
-  public void addLasting(Notice notice) {
-    lasting.retainAll(shown);
-    lasting.add(notice);
+  /// Like [#add], for a notice about the user's work. It outlasts [#clear], and no caption hides
+  /// it.
+  public void addUrgent(Notice notice) {
+    urgent.retainAll(shown);
+    urgent.add(notice);
     add(notice);
+  }
+
+  public boolean isUrgent(Notice notice) {
+    return urgent.contains(notice);
   }
 
   /// Shows a notice that a cluster change failed, replacing any earlier notice of that kind.
@@ -117,7 +130,7 @@ public final class Notices {
   }
 
   public void clear() {
-    shown.retainAll(lasting);
+    shown.retainAll(urgent);
     protocolErrors.clear();
   }
 

@@ -3,10 +3,12 @@ package hearsay.ui.model.work;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
+import hearsay.base.text.Texts;
 import hearsay.ui.model.work.Entry.Dated;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -19,6 +21,8 @@ import java.util.Set;
 /// A folder of [WorkLog]s. Each window appends to a file of its own, so windows need no lock, and
 /// no byte is ever overwritten.
 public final class WorkFolder implements WorkStore {
+  private static final Texts TEXTS = Texts.of(WorkFolder.class);
+
   private final Path folder;
 
   /// The files that this window has read or written. Only [#erase] removes a file.
@@ -73,7 +77,11 @@ public final class WorkFolder implements WorkStore {
 
   @Override
   public void append(List<Dated> entries) throws IOException {
-    Files.createDirectories(folder);
+    try {
+      Files.createDirectories(folder);
+    } catch (FileAlreadyExistsException e) { // such as a link to a drive that is not connected
+      throw new IOException(TEXTS.get("work.no_folder"), e);
+    }
     try (var file = FileChannel.open(own, CREATE, APPEND)) {
       known.add(own);
       long size = file.size();

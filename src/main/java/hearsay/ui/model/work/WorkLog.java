@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import hearsay.ui.model.work.Entry.Dated;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonWriteFeature;
@@ -81,19 +84,32 @@ public record WorkLog(List<Dated> entries, List<String> damage) {
 
   /// Reads a file. Entries of a kind that only a later release knows are skipped.
   public static WorkLog read(Path file) throws IOException {
+    try (var lines = Files.lines(file, ISO_8859_1)) {
+      return read(lines);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
+  }
+
+  /// Reads the log at the end of a text; empty if there is none.
+  public static Optional<WorkLog> atEndOf(String text) {
+    var lines = text.lines().map(String::strip).dropWhile(line -> !line.equals(HEADER)).toList();
+    return lines.isEmpty() ? Optional.empty() : Optional.of(read(lines.stream()));
+  }
+
+  private static WorkLog read(Stream<String> lines) {
     var latest = new HashMap<String, String[]>();
     var damage = new ArrayList<String>();
-    try (var in = Files.newBufferedReader(file, ISO_8859_1)) {
-      for (var line = in.readLine(); line != null; line = in.readLine()) {
-        var rest = line.substring(Math.min(CHECKSUM_CHARS + 1, line.length()));
-        var fields = rest.split(" ", 4);
-        if (fields.length == 4 && line.startsWith(checksum(rest) + " ")) {
-          latest.put(fields[2], fields);
-        } else if (!line.isBlank() && !line.endsWith(HEADER)) {
-          damage.add(checksum(line));
-        }
-      }
-    }
+    lines.forEachOrdered(
+        line -> {
+          var rest = line.substring(Math.min(CHECKSUM_CHARS + 1, line.length()));
+          var fields = rest.split(" ", 4);
+          if (fields.length == 4 && line.startsWith(checksum(rest) + " ")) {
+            latest.put(fields[2], fields);
+          } else if (!line.isBlank() && !line.endsWith(HEADER)) {
+            damage.add(checksum(line));
+          }
+        });
     var entries = new ArrayList<Dated>();
     for (var fields : latest.values()) {
       var type = KINDS.get(fields[1]);

@@ -9,17 +9,16 @@ import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.model.MomentLinks;
-import hearsay.ui.model.WorkAlerts;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.HandIn;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.ProgressFiles;
 import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.work.WorkLog;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
@@ -56,7 +55,7 @@ public final class FileMenu {
   private final Sessions sessions;
   private final StoryFiles stories;
   private final Lessons lessons;
-  private final WorkAlerts workAlerts;
+  private final ProgressFiles progressFiles;
   private final ShownPresentation presentation;
   private final Timeline timeline;
   private final Appearance appearance;
@@ -68,7 +67,7 @@ public final class FileMenu {
       Sessions sessions,
       StoryFiles stories,
       Lessons lessons,
-      WorkAlerts workAlerts,
+      ProgressFiles progressFiles,
       ShownPresentation presentation,
       Timeline timeline,
       Appearance appearance,
@@ -76,7 +75,7 @@ public final class FileMenu {
     this.sessions = sessions;
     this.stories = stories;
     this.lessons = lessons;
-    this.workAlerts = workAlerts;
+    this.progressFiles = progressFiles;
     this.presentation = presentation;
     this.timeline = timeline;
     this.appearance = appearance;
@@ -177,7 +176,7 @@ public final class FileMenu {
             case STORY -> stories.load(file);
             case RECORDING, TRACE, UNKNOWN -> sessions.load(file, progress);
             case LESSON -> () -> openLesson(file);
-            case WORK -> workAlerts.load(file);
+            case PROGRESS -> progressFiles.load(file);
             case PRESET, RULE, DOCUMENT, PAGE -> throw new IOException(kind.advice(file));
           };
         });
@@ -222,12 +221,12 @@ public final class FileMenu {
   }
 
   private FileChooser dialogFor(String name) {
-    if (name.endsWith(WorkLog.EXTENSION)) {
-      return dialog(TEXTS.get("export"));
+    if (name.endsWith(StoryFile.EXTENSION)) {
+      return dialog(TEXTS.get("save_story.title"), storyFiles());
     }
-    return name.endsWith(StoryFile.EXTENSION)
-        ? dialog(TEXTS.get("save_story.title"), storyFiles())
-        : dialog(TEXTS.get("save.title"), sessionFiles());
+    return name.endsWith(SessionFile.EXTENSION)
+        ? dialog(TEXTS.get("save.title"), sessionFiles())
+        : dialog(TEXTS.get("export"));
   }
 
   private void saveAsLesson(@Nullable Window owner) {
@@ -264,19 +263,8 @@ public final class FileMenu {
     }
   }
 
-  public void saveProgress(@Nullable Window owner) {
-    chooseExportFile(
-        owner,
-        lessons.handIn().progressFileName(),
-        file -> {
-          var progress = lessons.study().progress(lessons.handIn().studentProperty().get().strip());
-          sessions.export(
-              file,
-              _ -> {
-                progress.save(file);
-                return "";
-              });
-        });
+  public void saveProgress(Window owner) {
+    progressFiles.save(saveDialogs(owner), () -> {});
   }
 
   /// Asks for an export path and passes it to `write`. The suggested `name` determines the

@@ -218,7 +218,10 @@ public final class VerdictController {
             Topic.QUEUED_UPDATES,
             viewModel.gate().canAct() && !viewModel.operations().armed().isEmpty(),
             Topic.CAPTION,
-            caption().isShown() && !isLecturing() && !(caption().isRoutine() && isForClass()),
+            caption().isShown()
+                && notice().filter(viewModel.notices()::isUrgent).isEmpty()
+                && !isLecturing()
+                && !(caption().isRoutine() && isForClass()),
             Topic.NOTICE,
             notice().isPresent() && !isLecturing(),
             Topic.BOOKMARK,

@@ -11,6 +11,7 @@ import hearsay.teach.lesson.grade.Grade.Criterion;
 import hearsay.teach.lesson.grade.Homework.Variants;
 import hearsay.teach.lesson.grade.SavedProgress.Attempt;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,7 +37,7 @@ class BestAttemptTest {
   }
 
   private List<Criterion> marks(Homework homework, Attempt... attempts) throws IOException {
-    ProgressFiles.of("Al", "nnn", attempts).save(folder.resolve("a.txt"));
+    Files.writeString(folder.resolve("a.txt"), ProgressFiles.of("Al", "nnn", attempts).text());
     return marksOfFolder(homework);
   }
 

@@ -45,7 +45,7 @@ class WorkFolderTest {
                 .answer())
         .isEqualTo("25");
     assertThat(FileKind.of(Files.copy(SAMPLE, directory.resolve("renamed.txt"))))
-        .isEqualTo(FileKind.WORK);
+        .isEqualTo(FileKind.PROGRESS);
   }
 
   @Test

@@ -63,7 +63,7 @@ class MenusOnScreenTest {
                 model.sessions(),
                 model.storyFiles(),
                 model.lessons(),
-                model.workAlerts(),
+                model.progressFiles(),
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),

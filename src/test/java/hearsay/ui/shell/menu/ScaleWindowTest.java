@@ -83,7 +83,7 @@ class ScaleWindowTest {
             model.sessions(),
             model.storyFiles(),
             model.lessons(),
-            model.workAlerts(),
+            model.progressFiles(),
             model.presentation(),
             model.timeline(),
             model.appearance(),

@@ -33,7 +33,7 @@ class StoryAnimationOnScreenTest {
                 model.sessions(),
                 model.storyFiles(),
                 model.lessons(),
-                model.workAlerts(),
+                model.progressFiles(),
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),

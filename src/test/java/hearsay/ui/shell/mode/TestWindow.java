@@ -70,7 +70,7 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
             lab.sessions(),
             lab.storyFiles(),
             lab.lessons(),
-            lab.workAlerts(),
+            lab.progressFiles(),
             lab.presentation(),
             lab.timeline(),
             lab.appearance(),
