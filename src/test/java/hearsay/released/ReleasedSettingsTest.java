@@ -15,7 +15,6 @@ import hearsay.ui.model.settings.WindowPreset;
 import hearsay.ui.model.work.Entry;
 import hearsay.ui.model.work.SavedAttempt;
 import hearsay.ui.model.work.SavedProblem;
-import hearsay.ui.model.work.StudentWork;
 import hearsay.ui.model.work.Work;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +127,7 @@ class ReleasedSettingsTest {
       assertThat(loaded.error()).isEmpty();
       var lab = new LabViewModel(Cluster.start(ClusterSettings.of(1)), loaded.settings());
       try {
-        StudentWork.opening(file.openWork()).accept(lab.work());
+        lab.work().openAndRead(file.openWork());
         var study = lab.lessons().study();
         assertThat(Course.LESSONS.stream().filter(study.work()::hasPassed))
             .containsExactlyInAnyOrderElementsOf(expected);

@@ -166,6 +166,7 @@ public final class LabApplication extends Application {
       stage.setY(screen.getMinY());
     }
     window.show(width, height);
+    Platform.runLater(model.work()::refresh);
     requireNonNull(ON_SHOWN.get()).accept(window);
   }
 

@@ -12,7 +12,6 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
 import hearsay.ui.model.setup.TwinVariant;
-import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 
 /// The result of the startup work that does not need the JavaFX toolkit.
@@ -28,7 +27,6 @@ record StartedLab(
   /// @throws IOException if the nodes cannot open their ports
   static StartedLab start(LabOptions options, SettingsFile file) throws IOException {
     var loaded = file.load();
-    var openWork = StudentWork.opening(file.openWork());
     var saved = loaded.settings();
     var shown = options.look().override(options.isFresh() ? saved.withDefaultLayout() : saved);
     var viewModel = viewModel(options, shown);
@@ -52,7 +50,11 @@ record StartedLab(
     }
     viewModel.workAlerts().setFolder(file.workFolder());
     var initial = viewModel.settings();
-    openWork.accept(viewModel.work());
+    if (options.source().lesson() == null) {
+      viewModel.work().open(file.openWork()); // it is read once the window is shown
+    } else {
+      viewModel.work().openAndRead(file.openWork());
+    }
     if (options.source().engine() == null && options.source().session() == null) {
       options.beginLesson(viewModel.lessons(), viewModel.sessions());
     }

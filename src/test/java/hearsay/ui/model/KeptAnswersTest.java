@@ -23,7 +23,6 @@ import hearsay.ui.model.lesson.StudyPlan.Next;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.SettingsFile;
-import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -78,7 +77,7 @@ class KeptAnswersTest {
     played = new PlayedLesson(folder);
     model = played.lab().model();
     lessons = played.lessons();
-    StudentWork.opening(settings().openWork()).accept(model.work());
+    model.work().openAndRead(settings().openWork());
   }
 
   @AfterEach

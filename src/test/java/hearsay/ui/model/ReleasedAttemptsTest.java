@@ -9,7 +9,6 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.StudyPlan.Standing;
 import hearsay.ui.model.settings.SettingsFile;
-import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +51,7 @@ class ReleasedAttemptsTest {
       var host = new MemoryHost();
       try (var lab = new PulsedLab(ClusterSettings.of(1).withHost(host), settings)) {
         var lessons = lab.model().lessons();
-        StudentWork.opening(file.openWork()).accept(lab.model().work());
+        lab.model().work().openAndRead(file.openWork());
         lessons.resume(id);
         awaitLesson(lab, host);
         for (var notice : List.copyOf(lab.model().notices().shown())) {

@@ -16,7 +16,6 @@ import hearsay.teach.practice.Topic;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.work.Entry.Dated;
-import hearsay.ui.model.work.StudentWork;
 import hearsay.ui.model.work.WorkFolder;
 import hearsay.ui.model.work.WorkLog;
 import hearsay.ui.model.work.WorkStore;
@@ -78,7 +77,7 @@ class TwoWindowsTest {
     final CompletableFuture<Void> buried = new CompletableFuture<>();
 
     Window() throws IOException {
-      StudentWork.opening(this).accept(model.work());
+      model.work().openAndRead(this);
     }
 
     @Override

@@ -63,7 +63,14 @@ class SavedSettingsTest {
     assertThat(lab.appearance().chosenDark()).isNull();
     assertThat(lab.panes().bottomProperty().get()).isTrue();
     assertThat(lab.appearance().languageProperty().get()).isEqualTo("de");
-    assertThat(lab.work().get().hasCompleted("last-ticket")).isTrue();
+    lab.work().refresh();
+    await()
+        .pollInSameThread()
+        .until(
+            () -> {
+              lab.pulse(System.nanoTime());
+              return lab.work().get().hasCompleted("last-ticket");
+            });
     assertOnlyActivityIsSaved(window);
   }
 

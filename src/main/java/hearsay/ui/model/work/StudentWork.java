@@ -1,5 +1,7 @@
 package hearsay.ui.model.work;
 
+import static java.util.Objects.requireNonNull;
+
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.work.Entry.Dated;
@@ -82,17 +84,16 @@ public final class StudentWork {
     onErased = next;
   }
 
-  /// Begins to read a store. The result waits until it has been read, and then starts to use it.
-  /// For use before the window opens, which can meanwhile start its cluster.
-  public static Consumer<StudentWork> opening(WorkStore store) {
-    CompletableFuture<Contents> reading;
-    try (var reader = new SerialExecutor("hearsay-work")) {
-      reading = reader.submit(store::read);
-    }
-    return it -> {
-      it.store = store;
-      it.finish(new Job(reading.thenApply(read -> () -> it.take(read)), it.listener::onUnread));
-    };
+  /// Starts to use a store, which the next [#refresh] reads.
+  public void open(WorkStore next) {
+    store = next;
+  }
+
+  /// Like [#open], but waits until the store has been read. For use before the window opens.
+  public void openAndRead(WorkStore next) {
+    open(next);
+    refresh();
+    finishJob();
   }
 
   /// From now on, nothing reaches the store.
@@ -101,7 +102,7 @@ public final class StudentWork {
     isSaving = false;
   }
 
-  /// Reads what other windows have stored.
+  /// Reads the store, to which other windows may have added.
   public void refresh() {
     wantsRead = true;
     startJob();
@@ -245,21 +246,22 @@ public final class StudentWork {
     }
   }
 
-  private void finish(Job done) {
-    done.result
-        .exceptionally(cause -> () -> done.failed.accept(BackgroundWork.reason(cause)))
-        .join()
-        .run();
+  private void finishJob() {
+    var done = requireNonNull(job);
+    var outcome =
+        done.result
+            .exceptionally(cause -> () -> done.failed.accept(BackgroundWork.reason(cause)))
+            .join();
+    job = null;
+    savingSinceNanos = null;
+    outcome.run();
+    startJob();
   }
 
   /// Collects what the store has done. `nanos` is the time of the frame.
   public void onFrame(long nanos) {
-    var current = job;
-    if (current != null && current.result.isDone()) {
-      job = null;
-      savingSinceNanos = null;
-      finish(current);
-      startJob();
+    if (job != null && job.result.isDone()) {
+      finishJob();
     }
     if (isSaving) {
       savingSinceNanos = savingSinceNanos == null ? nanos : savingSinceNanos;

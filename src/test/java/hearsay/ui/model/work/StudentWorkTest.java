@@ -39,7 +39,7 @@ class StudentWorkTest {
             heard.add("damaged");
           }
         });
-    StudentWork.opening(new SlowStore()).accept(work);
+    work.openAndRead(new SlowStore());
   }
 
   private final class SlowStore implements WorkStore {
