@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 public final class Course {
   private static final Texts TEXTS = Texts.of(Course.class);
 
-  /// The topics, in an order in which nothing is used before it is explained. The settings store
-  /// their IDs.
+  /// The topics, in an order in which nothing is used before it is explained. Stored work names
+  /// them by ID.
   public static final List<CourseTopic> TOPICS =
       List.of(
           topic(

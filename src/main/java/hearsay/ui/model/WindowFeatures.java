@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /// Gives the [ModeSwitch] access to the features that depend on it.
 record WindowFeatures(LabViewModel lab) implements ModeSwitch.Features {
 
-  /// Free clicks do not count, and the answers of lessons and Practice are kept in the settings.
+  /// Free clicks do not count, and the answers of lessons and Practice are normally stored.
   @Override
   public List<UnsavedWork> unsaved() {
     return Stream.of(
