@@ -174,10 +174,13 @@ final class LiveClusters {
       giveUp(arrival);
     }
     var end = end(engines);
-    if (!defaults.host().scheduler().await(end, CLOSE_LIMIT) || end.isCompletedExceptionally()) {
-      LOG.warn(
-          "The nodes did not shut down cleanly: {}",
-          end.isDone() ? Callback.reason(end.exceptionNow()) : "timeout");
+    var _ = defaults.host().scheduler().await(end, CLOSE_LIMIT);
+    // The state is read once, because the shutdown can end at any moment after the wait.
+    switch (end.state()) {
+      case SUCCESS -> {}
+      case FAILED ->
+          LOG.warn("The nodes did not shut down cleanly: {}", Callback.reason(end.exceptionNow()));
+      case RUNNING, CANCELLED -> LOG.warn("The nodes did not shut down cleanly: timeout");
     }
   }
 }
