@@ -130,6 +130,11 @@ public final class Replicas {
     return snapshot.names();
   }
 
+  /// Whether the nodes merge by their rule, so that a view may spell out the arithmetic.
+  public boolean hasCorrectMerge() {
+    return !snapshot.environment().bug().affectsMerge() && !snapshot.isTraced();
+  }
+
   public EntryStyle style() {
     return style;
   }

@@ -5,6 +5,8 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.landing.LandingFinder;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.RunController;
 import hearsay.run.RunListener.Succession;
@@ -150,6 +152,8 @@ public final class LabViewModel implements AutoCloseable {
   private final ReadOnlyObjectWrapper<ShownSetup> setup;
   private final PulseListeners pulses = new PulseListeners();
   private final MessageFilter messages;
+  private final LandingFinder landingFinder = new LandingFinder();
+  private Landings landings = Landings.NONE;
   private final ArrivalPacer arrivals = new ArrivalPacer();
   private final PulseRate rate;
   private final CaptionActions captionActions;
@@ -589,6 +593,11 @@ public final class LabViewModel implements AutoCloseable {
     return messages.shown();
   }
 
+  /// The messages that land in the current frame.
+  public Landings landings() {
+    return landings;
+  }
+
   /// Called by the graph, which shows waiting messages on their way into their receivers. From then
   /// on, the views show such an arrival only once the message is there.
   public Supplier<Approach> animateArrivals() {
@@ -788,10 +797,16 @@ public final class LabViewModel implements AutoCloseable {
     }
   }
 
-  /// Updates [#shownMessages] for a moment. Each frame does so before the views are notified.
+  /// Updates [#shownMessages] and [#landings] for a moment. Each frame does so before the views are
+  /// notified.
   public void filterMessages(ShownMoment showing) {
     var selected = selection.selectionProperty().get();
-    messages.setInside(appearance.stageProperty().get() == StageView.INSIDE);
+    var isInside = appearance.stageProperty().get() == StageView.INSIDE;
+    var tellsRoutine = isInside && !presentation.hides(Concealed.TRAFFIC);
+    landings =
+        landingFinder.at(
+            timeline.journal(), showing.snapshot(), showing.clusterNanos(), tellsRoutine);
+    messages.setInside(isInside);
     messages.onFrame(
         showing, messageMode(), selected instanceof Selection.Frame frame ? frame.key() : null);
   }

@@ -2,8 +2,11 @@ package hearsay.ui.model.narration;
 
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
+import hearsay.journal.merge.MergeHistory;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.recent.ManualStep;
 import hearsay.journal.recent.RecentEvents;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.Exchange;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
@@ -41,6 +44,7 @@ public final class StatusFollower {
   private Optional<Arrival> stepArrival = Optional.empty();
   private @Nullable StatusInput last;
   private @Nullable ToldExchange exchanges;
+  private @Nullable MergeHistory merges;
   private Status status = Status.NONE;
   private long askedAt;
 
@@ -132,7 +136,8 @@ public final class StatusFollower {
               audience,
               event,
               exchange,
-              isTold);
+              isTold,
+              recovery(now));
       status = StatusRules.apply(last);
       listener.accept(last, status);
       setIfChanged(
@@ -151,6 +156,11 @@ public final class StatusFollower {
               : CostText.of(spreads, now));
     }
     return status;
+  }
+
+  private Recovery recovery(ClusterSnapshot now) {
+    merges = MergeHistory.of(journal.get(), merges);
+    return merges.at(now);
   }
 
   private static boolean isSeen(Arrival arrival, ShownMessages messages) {

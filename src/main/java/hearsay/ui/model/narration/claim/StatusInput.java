@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration.claim;
 
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.recent.ManualStep;
 import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -19,6 +20,7 @@ import java.util.Optional;
 /// @param event the diagram's latest event, if it shows clocks, versions or empty boxes
 /// @param exchange the latest exchange that the *Inside* stage took up; empty on other stages
 /// @param isExchangeTold whether that exchange is still running or being read
+/// @param recovery what the picture shows of a heal
 public record StatusInput(
     ClusterSnapshot now,
     RecentEvents recent,
@@ -30,7 +32,8 @@ public record StatusInput(
     Audience audience,
     Optional<LabelledEvent> event,
     Optional<Exchange> exchange,
-    boolean isExchangeTold) {
+    boolean isExchangeTold,
+    Recovery recovery) {
   /// Whether the paths that the latest updates took still exist, or an update is only in flight.
   public boolean isSpreadCurrent() {
     return recent.isUpdateNewer()
