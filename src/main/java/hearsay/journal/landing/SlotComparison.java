@@ -69,7 +69,8 @@ public record SlotComparison(Cell offered, Cell held, int order, boolean isDecre
         Set.of());
   }
 
-  private static Cell cell(VersionedCounter state) {
+  /// Returns a versioned counter as a message shows it.
+  public static Cell cell(VersionedCounter state) {
     return new Cell(
         TEXTS.get("value", NumberText.of(state.value())),
         "v" + NumberText.of(state.version()),

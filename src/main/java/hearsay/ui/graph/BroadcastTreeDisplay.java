@@ -1,6 +1,5 @@
 package hearsay.ui.graph;
 
-import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -63,24 +62,10 @@ final class BroadcastTreeDisplay {
     return !timeline.isLive() && timeline.speedProperty().get() == Playback.ONE_BY_ONE;
   }
 
-  FlightTable flights(ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown) {
-    var flights =
-        isSlowMotion()
-            ? FlightTable.inSlowMotion(
-                snapshot,
-                plan,
-                shown,
-                timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES))
-            : FlightTable.of(snapshot, plan, shown);
-    return presentation.hides(Concealed.STATE) ? flights.withoutContent() : flights;
-  }
-
-  Journal journal() {
-    return timeline.journal();
-  }
-
-  boolean hides(Concealed what) {
-    return presentation.hides(what);
+  FlightTable.View view(ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown) {
+    var ahead =
+        isSlowMotion() ? timeline.journal().read(snapshot.position(), LOOKAHEAD_ENTRIES) : null;
+    return new FlightTable.View(plan, shown, presentation.get().concealed(), ahead);
   }
 
   /// Returns the latest round's calls, unless a lesson hides what messages carry.
@@ -142,14 +127,11 @@ final class BroadcastTreeDisplay {
 
   /// Returns the effects to show. If a lesson asks the user to find a fault, lost messages are
   /// hidden until the first update, because they would give away the answer.
-  List<MessageEffect> visibleEffects(List<MessageEffect> marks, FlightTable flights) {
-    var seen =
-        isSlowMotion()
-            ? without(MessageEffect.Kind.FLASH, without(MessageEffect.Kind.REDUNDANT, marks))
-            : marks;
+  List<MessageEffect> visibleEffects(List<MessageEffect> marks, ClusterSnapshot now) {
+    var seen = isSlowMotion() ? without(MessageEffect.Kind.FLASH, marks) : marks;
     // The colour of a halo would tell whose update has arrived.
     seen = presentation.hides(Concealed.STATE) ? without(MessageEffect.Kind.APPLIED, seen) : seen;
-    return flights.isBeforeFirstUpdate() && presentation.hides(Concealed.SETUP)
+    return now.operations().acknowledged().isEmpty() && presentation.hides(Concealed.SETUP)
         ? without(MessageEffect.Kind.LOST, seen)
         : seen;
   }

@@ -11,6 +11,7 @@ import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.RecoveryPacer.Pace;
 import hearsay.ui.graph.discovery.Registrations;
+import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -55,7 +56,7 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /// The live graph of the cluster. From back to front, it shows the sides of a partition, links,
-/// gossip calls, messages in flight, node cards and gesture feedback.
+/// gossip calls, message dots, node cards, the messages that land and gesture feedback.
 ///
 /// The drawing is derived from the current [ShownMoment], so the same point in history always looks
 /// the same. Selection, highlights, hover, focus, the open popover and dragged positions are
@@ -133,13 +134,15 @@ public final class GraphView extends Region {
             model.timeline(), operations, selectionState, model.presentation());
     links = new LinkLayer(pixels, treeDisplay);
 
-    messages = new MessageLayer(pixels, treeDisplay, waiting, model::shownMessages);
+    messages =
+        new MessageLayer(pixels, treeDisplay, waiting, model::shownMessages, model::landings);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
     getChildren().addAll(islands, gestures.hovered(), pixels, gestures.crossed());
     getChildren().addAll(bandHost, notes, merge);
-    getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.labels());
+    getChildren().addAll(nodes.cards, nodes.answers, nodes.tags, messages.top());
+    getChildren().add(messages.labels());
     getChildren().addAll(viewportPane, waiting.controls(), gestures, nodes.popover);
     var viewportGestures = new ViewportGestures(camera, this);
     linkGestures =
@@ -397,7 +400,10 @@ public final class GraphView extends Region {
     pixels.setClip(camera.clip(area));
     gestures.avoid(plan.boxes().values());
     notes.place(free, textSize(), viewportPane.taken());
-    messages.plan(plan, palette(), textSize(), isMotionReduced);
+    messages.top().setClip(camera.clip(free));
+    var slots = nodes.cards.slots(plan);
+    var bounds = camera.viewport().showsAll() ? free : camera.graphBounds();
+    messages.plan(new LandingStage(plan, slots, bounds, palette()), isMotionReduced);
     messages.updateFlights(snapshot);
     links.plan(snapshot, plan);
     planLinks();
@@ -432,6 +438,7 @@ public final class GraphView extends Region {
   private void drawLinks() {
     paintedScale = outputScale();
     pixels.fit(getWidth(), getHeight(), paintedScale);
+    messages.top().fit(getWidth(), getHeight(), paintedScale);
     links.update(now);
     updateSides();
     paintLinks();
@@ -494,16 +501,21 @@ public final class GraphView extends Region {
   private void paintMessages() {
     var isTimePassing =
         now.isLive() || (model.timeline().playingProperty().get() && !treeDisplay.isSlowMotion());
-    waiting.show(
-        now,
-        model.timeline().journal(),
-        model.gate().canAct(),
-        isTimePassing && !model.appearance().reducedMotionProperty().get());
+    var isAnimated = isTimePassing && !model.appearance().reducedMotionProperty().get();
+    waiting.show(now, model.timeline().journal(), model.gate().canAct(), isAnimated);
     var taken =
         Stream.of(links.sides().taken(), List.of(merge.taken()), waiting.boxes())
             .<Box>flatMap(Collection::stream)
             .toList();
-    messages.paint(now, links.frame(), highlights, taken);
+    var rings =
+        TimerRings.of(now, nodes.lag(recovery.sides(), Concealed.PROGRESS), model.landings(), plan);
+    messages.paint(
+        now, new MessageLayer.Surroundings(links.frame(), highlights, taken, rings, isAnimated));
+    nodes.cards.roll(isAnimated ? messages.rolls(now) : Map.of());
+    var isRunning = isAnimated && !now.snapshot().isPaused();
+    if ((messages.pollLanded() && isAnimated) || (isRunning && messages.flights().hasBounce())) {
+      model.onMotion();
+    }
     if (band != null) {
       band.show(now, highlights.frame(), palette());
     }

@@ -1,67 +1,84 @@
 package hearsay.ui.graph;
 
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.landing.Landing;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.spread.Exchange;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
-import hearsay.ui.draw.TextSize;
-import hearsay.ui.graph.flight.FeaturedMessage;
+import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.GraphPainter;
+import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.flight.MessageEffect;
 import hearsay.ui.graph.flight.MessageEffects;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.flight.MessageLabels;
 import hearsay.ui.graph.flight.MessagePainter;
+import hearsay.ui.graph.flight.Slots;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.link.LinkFrame;
+import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.WaitingLayer;
-import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The animated layer of the graph: moving and waiting messages, their outcomes and their labels.
-/// JavaFX thread only.
+/// The animated layers of the graph: moving and waiting messages, their outcomes and their labels.
+/// Dots pass under the cards, and the messages that land pass over them. JavaFX thread only.
 final class MessageLayer {
   private final PixelLayer pixels;
+  private final PixelLayer top = new PixelLayer();
   private final BroadcastTreeDisplay treeDisplay;
   private final WaitingLayer waiting;
   private final Supplier<ShownMessages> filter;
+  private final Supplier<Landings> finder;
   private final MessageLabels labels = new MessageLabels();
   private final MessageEffects effects = new MessageEffects();
-  private CardPlan plan = CardPlan.EMPTY;
-  private Palette palette = Palette.of(false);
-  private ShownMessages shown = ShownMessages.ALL;
+  private final LandingLayer ends = new LandingLayer();
+  private LandingStage stage =
+      new LandingStage(
+          CardPlan.EMPTY, Slots.ofCards(CardPlan.EMPTY), new Box(0, 0, 0, 0), Palette.of(false));
+  private FlightTable.View view = new FlightTable.View(CardPlan.EMPTY, ShownMessages.ALL);
+  private Landings landings = Landings.NONE;
   private FlightTable flights = FlightTable.EMPTY;
-  private GraphPainter painter = new GraphPainter(Palette.of(false), plan, false);
+  private GraphPainter painter = new GraphPainter(stage, false);
+  private boolean hasLanded;
 
-  /// Null unless messages have their names.
-  private @Nullable FeaturedMessage featured;
-
-  private List<Exchange.Leg> told = List.of();
-
-  /// The message whose bytes the stage shows.
-  private @Nullable FrameKey ringed;
+  /// What a frame shows beside its messages.
+  ///
+  /// @param taken the boxes that labels avoid
+  /// @param isAnimated whether what follows an arrival is seen to move
+  record Surroundings(
+      LinkFrame links,
+      Highlights highlights,
+      List<Box> taken,
+      TimerRings rings,
+      boolean isAnimated) {}
 
   MessageLayer(
       PixelLayer pixels,
       BroadcastTreeDisplay treeDisplay,
       WaitingLayer waiting,
-      Supplier<ShownMessages> filter) {
+      Supplier<ShownMessages> filter,
+      Supplier<Landings> finder) {
     this.filter = filter;
+    this.finder = finder;
     this.waiting = waiting;
     this.pixels = pixels;
     this.treeDisplay = treeDisplay;
+  }
+
+  /// The layer that belongs above the cards.
+  PixelLayer top() {
+    return top;
   }
 
   MessageLabels labels() {
@@ -73,50 +90,24 @@ final class MessageLayer {
   }
 
   /// Adapts the painters to a new layout. Call [#updateFlights] afterwards.
-  void plan(CardPlan plan, Palette palette, TextSize text, boolean isMotionReduced) {
-    this.plan = plan;
-    this.palette = palette;
-    painter = new GraphPainter(palette, plan, isMotionReduced);
+  void plan(LandingStage next, boolean isMotionReduced) {
+    stage = next;
+    painter = new GraphPainter(stage, isMotionReduced);
   }
 
   void updateFlights(ClusterSnapshot snapshot) {
-    shown = filter.get();
-    flights = treeDisplay.flights(snapshot, plan, shown);
-    waiting.setNamed(shown.areNamed());
-    ringed = null;
-    if (shown.areNamed() && !treeDisplay.hides(Concealed.STATE)) {
-      name(snapshot);
-    } else {
-      featured = null;
-    }
+    landings = finder.get();
+    view = treeDisplay.view(snapshot, stage.plan(), filter.get());
+    flights = FlightTable.of(snapshot, landings, view);
+    hasLanded |= ends.update(snapshot, landings, view);
+    waiting.setNamed(view.shown().areNamed());
   }
 
-  private void name(ClusterSnapshot snapshot) {
-    featured = featured == null ? new FeaturedMessage() : featured;
-    var journal = treeDisplay.journal();
-    told = featured.told(journal, snapshot);
-    ringed =
-        featured
-            .at(journal, snapshot, shown.selected(), !treeDisplay.hides(Concealed.TRAFFIC))
-            .map(entry -> FeaturedMessage.sent(entry).frame())
-            .orElse(null);
-    var loudest = new HashSet<FrameKey>();
-    told.forEach(leg -> loudest.add(leg.frame()));
-    Stream.of(ringed, shown.selected()).filter(Objects::nonNull).forEach(loudest::add);
-    flights = flights.named(snapshot, loudest);
-  }
-
-  /// Among named messages, an equals sign at the end of each small one would be a swarm.
-  private List<MessageEffect> effects(ShownMoment now) {
-    var all = effects.visible(now.snapshot().position(), now.wallNanos(), shown);
-    return featured == null || now.snapshot().isManual()
-        ? all
-        : all.stream()
-            .filter(
-                it ->
-                    it.kind() != MessageEffect.Kind.REDUNDANT
-                        || told.stream().anyMatch(leg -> leg.link().equals(it.link())))
-            .toList();
+  /// Returns whether a message has landed since the last call, so that its motion goes on.
+  boolean pollLanded() {
+    var result = hasLanded;
+    hasLanded = false;
+    return result;
   }
 
   /// Starts the animations for the messages that have just arrived or been lost.
@@ -127,30 +118,85 @@ final class MessageLayer {
     effects.add(now.before(), now.fresh());
   }
 
-  /// Paints one frame. The labels of messages avoid the boxes in `taken`.
-  void paint(ShownMoment now, LinkFrame links, Highlights highlights, List<Box> taken) {
-    if (!shown.equals(filter.get())) {
+  /// A message that leaves a mark needs no other effect. Between discs, the arrows of a round show
+  /// each outcome, and effects would cover their heads.
+  private List<MessageEffect> effects(ShownMoment now) {
+    var snapshot = now.snapshot();
+    if (snapshot.rounds().isOn() && stage.plan().metrics().size() == CardSize.DOT) {
+      return List.of();
+    }
+    var all = effects.visible(snapshot.position(), now.wallNanos(), view.shown());
+    return treeDisplay.visibleEffects(all, snapshot).stream()
+        .filter(it -> it.kind() == MessageEffect.Kind.FLASH || !ends.marks(it.position()))
+        .toList();
+  }
+
+  /// Paints one frame.
+  @SuppressWarnings("ReferenceEquality") // equal landings are one instance
+  void paint(ShownMoment now, Surroundings around) {
+    if (!view.shown().equals(filter.get()) || landings != finder.get()) {
       updateFlights(now.snapshot());
     }
     var clusterNanos = now.clusterNanos();
     var wallNanos = now.wallNanos();
-    var isInRounds = now.snapshot().rounds().isOn();
-    // Between discs, the arrows of a round show each outcome, and effects would cover their heads.
-    var visible =
-        isInRounds && plan.metrics().size() == CardSize.DOT
-            ? List.<MessageEffect>of()
-            : treeDisplay.visibleEffects(effects(now), flights);
+    var visible = effects(now);
     var showsActiveLinks =
-        links.isThinned() && !isInRounds && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
-    var marked = highlights.frame() == null ? ringed : highlights.frame();
+        around.links().isThinned()
+            && !now.snapshot().rounds().isOn()
+            && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
+    var marked = marked(around.highlights());
     pixels.draw(
         surface -> {
           painter.paint(
-              surface, flights, visible, showsActiveLinks, highlights, clusterNanos, wallNanos);
-          painter.paintRing(surface, flights, marked, clusterNanos);
-          waiting.paint(surface, palette, marked, wallNanos);
+              surface,
+              flights,
+              visible,
+              showsActiveLinks,
+              around.highlights(),
+              clusterNanos,
+              wallNanos);
+          waiting.paint(surface, stage.palette(), marked, wallNanos);
         });
-    labels.show(flights, visible, taken, plan, painter.dotRadius(), clusterNanos, wallNanos);
+    var taken = new ArrayList<>(around.taken());
+    taken.addAll(around.links().marks().values());
+    var marks = ends.marks(stage, taken);
+    top.draw(
+        surface -> {
+          around.rings().paint(surface, stage.plan(), stage.palette());
+          marks.paint(surface);
+          if (around.isAnimated()) {
+            ends.paintAftermath(surface, stage, wallNanos);
+          }
+          painter.paintTokens(surface, flights, clusterNanos);
+          painter.paintRing(surface, flights, marked, clusterNanos);
+          LandingLayer.paintLeaving(surface, stage, waiting, now.snapshot(), view);
+          uncoverCuts(surface, around.links(), clusterNanos);
+        });
+    taken.addAll(marks.boxes());
+    labels.show(
+        flights, visible, taken, stage.plan(), painter.dotRadius(), clusterNanos, wallNanos);
+  }
+
+  /// The selected message or, on *Inside*, the one whose bytes are shown.
+  private @Nullable FrameKey marked(Highlights highlights) {
+    return highlights.frame() != null || !view.shown().areNamed()
+        ? highlights.frame()
+        : landings.told().map(Landing::frame).orElse(null);
+  }
+
+  /// A token passes under the mark of another link's cut.
+  private void uncoverCuts(Surface surface, LinkFrame links, long clusterNanos) {
+    if (!links.marks().isEmpty()) {
+      var tokens = painter.badges(flights, clusterNanos).values();
+      links.marks().values().stream()
+          .filter(mark -> mark.overlapArea(tokens) > 0)
+          .forEach(mark -> LinkPainter.paintMark(surface, stage.palette(), mark));
+    }
+  }
+
+  /// Returns how far the total of each card that has just changed has rolled, from 0 to 1.
+  Map<String, Double> rolls(ShownMoment now) {
+    return ends.rolls(now.wallNanos());
   }
 
   MessageHits hits(LinkFrame links, ShownMoment now) {

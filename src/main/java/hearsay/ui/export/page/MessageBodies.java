@@ -32,7 +32,9 @@ final class MessageBodies {
     int maxCells = replicas.style() == EntryStyle.BAR ? 1 : Replicas.MAX_ROW_ENTRIES;
     var content =
         isNamed
-            ? MessageContent.named(message, replicas)
+            ? new MessageContent(
+                List.of(Cell.of(MessageContent.line(message, replicas), Cell.NEUTRAL)),
+                MessageContent.Form.LINES)
             : MessageContent.of(message, replicas, maxCells);
     return content.cells().isEmpty() ? NONE : contents.indexOf(content);
   }
@@ -46,7 +48,7 @@ final class MessageBodies {
     var box =
         switch (content.form()) {
           case GRID, BAR -> drawEntries(svg, content);
-          case LINES, NAME -> drawLines(svg, content.cells());
+          case LINES -> drawLines(svg, content.cells());
         };
     return PageJson.object()
         .put("index", pictures.add(svg.elements()))

@@ -1,7 +1,9 @@
 package hearsay.ui.graph.card;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
+import hearsay.ui.graph.flight.Slots;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.Camera;
@@ -50,6 +52,7 @@ public final class CardPane extends Pane {
   private Map<String, CardModel> models = Map.of();
   private CardPlan plan = CardPlan.EMPTY;
   private boolean isAgreed;
+  private boolean isRolling;
   private PaintedDiscs painted = PaintedDiscs.NONE;
   private @Nullable Point mouse;
 
@@ -112,6 +115,35 @@ public final class CardPane extends Pane {
     this.isAgreed = isAgreed;
     cards.keySet().retainAll(plan.boxes().keySet());
     show();
+  }
+
+  /// Returns where the cards show their entries at the time of each call.
+  public Slots slots(CardPlan layout) {
+    return new Slots() {
+      @Override
+      public Box of(String node, @Nullable ActorId replica) {
+        var box = layout.box(node);
+        var card = cards.get(node);
+        return card == null || card.getParent() == null
+            ? box
+            : card.slot(replica).moved(box.x(), box.y());
+      }
+
+      @Override
+      public double floor(String node) {
+        var box = layout.box(node);
+        var card = cards.get(node);
+        return card == null || card.getParent() == null ? box.bottom() : box.y() + card.floor();
+      }
+    };
+  }
+
+  /// Rolls the totals of some cards, each by a part from 0 to 1. All others stand still.
+  public void roll(Map<String, Double> parts) {
+    if (isRolling || !parts.isEmpty()) {
+      cards.forEach((name, card) -> card.roll(parts.getOrDefault(name, 1.0)));
+    }
+    isRolling = !parts.isEmpty();
   }
 
   public void fade(double opacity) {

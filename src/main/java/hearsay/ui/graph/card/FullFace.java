@@ -1,7 +1,9 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
+import hearsay.journal.description.Description.Kind;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -46,7 +48,9 @@ final class FullFace implements CardFace {
   private final HBox header = Styles.styled(new HBox(), "header");
   private final HBox body = Styles.styled(new HBox(), "body");
 
+  private final StackPane foot = Styles.styled(new StackPane(), "foot");
   private @Nullable Lifecycle arranged;
+  private boolean isVersionInFoot;
   private @Nullable MemoryParts memory;
   private final String node;
   private final Button read = new Button(REQUESTS.get("read"));
@@ -76,14 +80,19 @@ final class FullFace implements CardFace {
     value.setMaxWidth(Double.MAX_VALUE);
     value.setAlignment(Pos.CENTER);
     VBox.setVgrow(body, Priority.ALWAYS);
-    box.getChildren().addAll(header, body, Styles.styled(new StackPane(entries), "foot"));
+    box.getChildren().addAll(header, body, foot);
+    foot.getChildren().add(entries);
     HBox.setHgrow(value, Priority.ALWAYS);
   }
 
-  private void arrange(Lifecycle lifecycle) {
-    if (lifecycle == arranged) {
+  /// @param isSlot whether messages are compared with the version, which then stands where entries
+  ///   would
+  private void arrange(Lifecycle lifecycle, boolean isSlot) {
+    if (lifecycle == arranged && isSlot == isVersionInFoot) {
       return;
     }
+    isVersionInFoot = isSlot;
+    foot.getChildren().remove(version);
     arranged = lifecycle;
     memory = null;
     value.setMinWidth(lifecycle == Lifecycle.FOREIGN ? Region.USE_PREF_SIZE : 0);
@@ -101,6 +110,9 @@ final class FullFace implements CardFace {
         body.getChildren().setAll(state, value, version);
       }
     }
+    if (isSlot) {
+      foot.getChildren().add(version);
+    }
   }
 
   @Override
@@ -109,8 +121,24 @@ final class FullFace implements CardFace {
   }
 
   @Override
+  public Node slot(@Nullable ActorId replica) {
+    return memory != null && memory.hasVersion()
+        ? memory.version()
+        : isVersionInFoot ? version : entries.isVisible() ? entries.slot(replica) : value;
+  }
+
+  @Override
+  public void roll(double part) {
+    value.roll(part);
+  }
+
+  @Override
   public void show(CardModel model, CardMetrics metrics) {
-    arrange(model.lifecycle());
+    arrange(
+        model.lifecycle(),
+        model.lifecycle() == Lifecycle.RUNNING
+            && !metrics.isOpened()
+            && model.content().has(Kind.VERSION));
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
     var beside = model.isExternal() ? "" : model.version();

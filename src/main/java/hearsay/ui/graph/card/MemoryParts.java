@@ -45,6 +45,14 @@ final class MemoryParts {
     return column;
   }
 
+  boolean hasVersion() {
+    return versionColumn.isVisible();
+  }
+
+  Label version() {
+    return version;
+  }
+
   void show(CardModel model) {
     boolean isPair = !model.version().isEmpty() && model.content().has(Kind.VERSION);
     version.show(isPair ? model.version().substring(1) : "");

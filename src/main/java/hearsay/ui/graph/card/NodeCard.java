@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Language;
+import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -192,6 +193,36 @@ public final class NodeCard extends Region {
   void place(Box box) {
     var disk = metrics == null ? 0 : metrics.height() - metrics.memoryHeight();
     resizeRelocate(box.x(), box.y(), box.width(), box.height() - disk);
+  }
+
+  /// Returns the bounds of a [CardFace#slot], relative to the card.
+  Box slot(@Nullable ActorId replica) {
+    // A picture is painted in the same pass that has changed the card.
+    if (isNeedsLayout()) {
+      applyCss();
+      layout();
+    }
+    var slot = face == null ? this : face.slot(replica);
+    var bounds = sceneToLocal(slot.localToScene(slot.getLayoutBounds()));
+    return new Box(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());
+  }
+
+  /// The distance from the top of the card to below its labels. For an opened card, that is where
+  /// its face ends.
+  double floor() {
+    if (metrics != null && metrics.isOpened()) {
+      return metrics.faceHeight();
+    }
+    return Stream.of(line, timer, highlightBadge)
+        .filter(Node::isVisible)
+        .mapToDouble(it -> it.getLayoutY() + it.getHeight())
+        .reduce(getHeight(), Math::max);
+  }
+
+  void roll(double part) {
+    if (face != null) {
+      face.roll(part);
+    }
   }
 
   /// The height of the card with its disk.

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.card;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.control.Tooltips;
@@ -17,6 +18,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
 
 /// A compact card with name, version, value, buttons and entries. − and + flank the value as on a
 /// [FullFace], because cards can shrink between two clicks.
@@ -61,6 +63,18 @@ final class SmallFace implements CardFace {
   @Override
   public Node node() {
     return box;
+  }
+
+  @Override
+  public Node slot(@Nullable ActorId replica) {
+    return entries.isVisible()
+        ? entries.slot(replica)
+        : version.getText().isEmpty() ? value : version;
+  }
+
+  @Override
+  public void roll(double part) {
+    value.roll(part);
   }
 
   @Override

@@ -3,6 +3,7 @@ package hearsay.ui.graph.card;
 import hearsay.base.text.Direction;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
@@ -11,9 +12,11 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardContent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import javafx.beans.property.SimpleStringProperty;
 import javafx.beans.property.StringProperty;
+import javafx.scene.Node;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +58,16 @@ final class StateRow extends Pane {
     setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     Tooltips.install(this, this::explanation, printedTip);
+  }
+
+  /// Returns the cell of an entry, or else the whole row.
+  Node slot(@Nullable ActorId replica) {
+    var cells = shown == null || replica == null ? List.<Cell>of() : shown.cells();
+    return IntStream.range(0, cells.size())
+        .filter(i -> Objects.equals(cells.get(i).replica(), replica))
+        .mapToObj(getChildren()::get)
+        .findFirst()
+        .orElse(this);
   }
 
   private String explanation() {

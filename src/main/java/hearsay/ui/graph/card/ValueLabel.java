@@ -9,6 +9,8 @@ final class ValueLabel extends Label {
     "digits-1", "digits-2", "digits-3", "digits-5", "digits-7", "digits-9", "digits-many"
   };
 
+  private static final int ROLL_STEPS = 5;
+
   ValueLabel(String node) {
     setId("value-" + node);
     getStyleClass().add("value");
@@ -26,6 +28,14 @@ final class ValueLabel extends Label {
       getStyleClass().removeAll(before);
       getStyleClass().addAll(styleClass(value));
     }
+  }
+
+  /// Shows the value on its way in from above, from 0 to 1. It moves in steps, because each change
+  /// repaints its card.
+  void roll(double part) {
+    double left = 1 - Math.ceil(ROLL_STEPS * part) / ROLL_STEPS;
+    setTranslateY(-Math.rint(0.5 * getFont().getSize() * left));
+    setOpacity(1 - 0.7 * left);
   }
 
   private static List<String> styleClass(String value) {

@@ -7,205 +7,241 @@ import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
+import java.util.ArrayList;
+import java.util.List;
 
-/// Draws a message as a badge: its [MessageContent] in a frame, with an arrowhead that points to
-/// the receiver. A redundant message is smaller and has no colour. Constants are in ems.
+/// Draws a message's [MessageContent] as tiles that look like the entries on a card, and the labels
+/// that go with them. Text is not measured, so that layout needs no JavaFX. Constants are in ems.
 public final class BadgePainter {
-  private static final double CELL_HEIGHT = 1.45;
-  private static final double CELL_PADDING = 0.3;
-  private static final double FRAME = 0.14;
+  private static final double TILE_WIDTH = 1.9;
+  private static final double TILE_HEIGHT = 2.3;
+  private static final double WORD_HEIGHT = 1.7;
+  private static final double TITLE_HEIGHT = 1.2;
+  private static final double PADDING = 0.3;
+  private static final double GAP = 0.1;
   private static final double CORNER = 0.3;
-  private static final double ARROW = 0.85;
-  private static final double LABEL_SIZE = 0.8;
-  private static final double FIGURE_SIZE = 1.1;
-  private static final double NAME_SIZE = 1.15;
+  private static final double ARROW = 0.6;
+  private static final double LABEL_SIZE = 0.75;
+  private static final double FIGURE_SIZE = 1.35;
+  private static final double TITLE_SIZE = 0.9;
+  private static final double SIGN_SIZE = 1.6;
   private static final double BAR_WIDTH = 3.6;
 
-  /// The relative size of a badge that is redundant or has several entries.
-  private static final double REDUCED_SCALE = 0.8;
+  /// The font size of words, and the height of a line of them.
+  private static final double LINE_SIZE = 0.85;
 
-  /// The width of a bold digit. Text is not measured, so that layout needs no JavaFX toolkit.
-  private static final double CHARACTER_WIDTH = 0.64;
-
-  /// The average width of a character in a line of words, and the height of the line.
-  private static final double LETTER_WIDTH = 0.54;
-
-  private static final double LINE_HEIGHT = 1.2;
-
-  private static final int MAX_SINGLE_COLUMN = 3;
+  private static final double LINE_HEIGHT = 1.05;
+  private static final int MAX_COLUMNS = 3;
 
   private final Palette palette;
-  private final double fontSize;
+  private final double em;
 
   public BadgePainter(Palette palette, double fontSize) {
     this.palette = palette;
-    this.fontSize = fontSize;
+    em = fontSize;
   }
 
-  /// Returns a painter for the largest badge that takes, with its arrowhead, at most `length` along
-  /// a link and `breadth` across it. It is never smaller than this one.
-  BadgePainter enlarged(
-      MessageContent content, Segment heading, double length, double breadth, double maxFontSize) {
-    var size = bounds(content, true, heading.start());
-    var isLevel =
-        Math.abs(heading.end().x() - heading.start().x())
-            >= Math.abs(heading.end().y() - heading.start().y());
-    var along = (isLevel ? size.width() : size.height()) + arrowLength();
-    var scale = Math.min(length / along, breadth / (isLevel ? size.height() : size.width()));
-    return new BadgePainter(
-        palette, Math.max(fontSize, Math.floor(Math.min(scale * fontSize, maxFontSize))));
-  }
-
-  /// How far the arrowhead extends beyond the frame, in pixels.
+  /// How far the arrowhead extends beyond a message, in pixels.
   double arrowLength() {
-    return ARROW * fontSize;
+    return ARROW * em;
   }
 
-  /// The bounds of a badge's frame.
-  public Box bounds(MessageContent content, boolean hasNewState, Point center) {
-    var em = em(content, hasNewState);
-    if (content.isBar()) {
-      return Box.around(center, BAR_WIDTH * em, em);
+  public Box bounds(MessageContent content, Point center) {
+    var cells = content.cells();
+    if (cells.isEmpty()) {
+      return Box.around(center, 0, 0);
     }
-    if (content.form() == MessageContent.Form.NAME) {
-      var width = TextWidth.of(content.cells().getFirst().figure(), em);
-      return Box.around(center, width + 2 * CELL_PADDING * em, CELL_HEIGHT * em);
-    }
-    if (content.form() == MessageContent.Form.LINES) {
-      var letters =
-          content.cells().stream()
-              .mapToDouble(it -> FIGURE_SIZE * it.figure().length() + it.label().length())
-              .max()
-              .orElse(0);
-      return Box.around(
-          center,
-          em * (LETTER_WIDTH * letters + 4 * CELL_PADDING),
-          em * (LINE_HEIGHT * content.cells().size() + CELL_PADDING));
-    }
-    var text = 0.0;
-    for (var cell : content.cells()) {
-      text =
-          Math.max(text, LABEL_SIZE * cell.label().length() + FIGURE_SIZE * cell.figure().length());
-    }
-    return Box.around(
-        center,
-        em * (FRAME + columns(content) * (CHARACTER_WIDTH * text + 3 * CELL_PADDING + FRAME)),
-        em * (FRAME + rows(content) * (CELL_HEIGHT + FRAME)));
+    return switch (content.form()) {
+      case BAR -> Box.around(center, BAR_WIDTH * em, em);
+      case LINES ->
+          Box.around(
+              center,
+              cells.stream().mapToDouble(this::lineWidth).max().orElseThrow() + 2 * PADDING * em,
+              em * (LINE_HEIGHT * cells.size() + PADDING));
+      case GRID -> {
+        var tiles = cells.stream().map(this::tileBounds).toList();
+        double width = tiles.stream().mapToDouble(Box::width).max().orElseThrow();
+        double height = tiles.stream().mapToDouble(Box::height).max().orElseThrow();
+        double gap = GAP * em;
+        yield Box.around(
+            center, columns(content) * (width + gap) - gap, rows(content) * (height + gap) - gap);
+      }
+    };
   }
 
-  /// Draws the frame and content of a badge.
-  public void paint(Surface surface, MessageContent content, boolean hasNewState, Box bounds) {
-    var em = em(content, hasNewState);
-    // Text is drawn at whole pixels, and would shake inside a frame that is not.
-    var frame = bounds.snapped();
-    if (content.form() == MessageContent.Form.NAME) {
-      name(surface, content.cells().getFirst(), hasNewState, frame, em);
-      return;
-    }
-    var outline = hasNewState ? palette.ink() : palette.muted();
-    box(surface, frame, (CORNER + FRAME) * em, 0, palette.surface());
-    box(surface, frame, (CORNER + FRAME) * em, 1.2, outline);
-    if (content.isBar()) {
-      bar(surface, content, hasNewState, frame.grown(-1.6 * FRAME * em));
-      return;
-    }
-    if (content.form() == MessageContent.Form.LINES) {
-      lines(surface, content, hasNewState, frame, em);
-      return;
-    }
-    var grid = frame.grown(-FRAME * em / 2);
-    var columns = columns(content);
-    var width = grid.width() / columns;
-    var height = grid.height() / rows(content);
-    for (var i = 0; i < content.cells().size(); i++) {
+  private double lineWidth(Cell line) {
+    var gap = line.figure().isEmpty() || line.label().isEmpty() ? "" : "  ";
+    return TextWidth.of(line.figure() + gap + line.label(), font(LINE_SIZE));
+  }
+
+  /// The least size of a cell's tile.
+  Box tileBounds(Cell cell) {
+    double text =
+        Math.max(
+            TextWidth.of(cell.label(), font(LABEL_SIZE)),
+            TextWidth.of(cell.figure(), figureFont(cell)));
+    return new Box(
+        0,
+        0,
+        Math.max(TILE_WIDTH * em, text + 2 * PADDING * em),
+        em * (cell.label().isEmpty() ? WORD_HEIGHT : TILE_HEIGHT));
+  }
+
+  private double figureFont(Cell cell) {
+    return font(cell.label().isEmpty() ? 1 : FIGURE_SIZE);
+  }
+
+  /// Returns the bounds of each cell of a grid.
+  List<Box> cells(MessageContent content, Box bounds) {
+    int columns = columns(content);
+    double gap = GAP * em;
+    double width = (bounds.width() + gap) / columns;
+    double height = (bounds.height() + gap) / rows(content);
+    var cells = new ArrayList<Box>();
+    for (int i = 0; i < content.cells().size(); i++) {
       int row = i / columns;
-      var slot = new Box(grid.x() + (i % columns) * width, grid.y() + row * height, width, height);
-      cell(surface, content.cells().get(i), hasNewState, slot.grown(-FRAME * em / 2), em);
+      double x = bounds.x() + (i % columns) * width;
+      cells.add(new Box(x, bounds.y() + row * height, width - gap, height - gap));
     }
+    return cells;
   }
 
-  /// A name is being told even if its message is redundant, so it is hollow but not grey.
-  private void name(Surface surface, Cell name, boolean hasNewState, Box frame, double em) {
-    var colour = hasNewState ? argb(name, palette) : palette.ink();
-    box(surface, frame.grown(2), CORNER * em + 2, 0, palette.background());
-    box(surface, frame, CORNER * em, 0, hasNewState ? colour : palette.surface());
-    box(surface, frame, CORNER * em, 2, colour);
-    var at = frame.center();
-    var ink = hasNewState ? palette.onNode() : colour;
-    surface.text(name.figure(), at.x(), at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, ink);
+  public void paint(Surface surface, MessageContent content, Box bounds) {
+    paint(surface, content, true, bounds);
   }
 
-  private void cell(Surface surface, Cell cell, boolean hasNewState, Box box, double em) {
-    if (hasNewState) {
-      box(surface, box, CORNER * em, 0, argb(cell, palette));
-    }
-    var ink = hasNewState ? palette.onNode() : palette.muted();
-    var y = box.center().y() + 0.4 * em;
-    if (cell.label().isEmpty()) {
-      surface.text(
-          cell.figure(), box.center().x(), y, Surface.Anchor.MIDDLE, FIGURE_SIZE * em, true, ink);
+  /// Draws a message that is no longer there.
+  void paintHollow(Surface surface, MessageContent content, Box bounds) {
+    paint(surface, content, false, bounds);
+  }
+
+  private void paint(Surface surface, MessageContent content, boolean isFilled, Box bounds) {
+    if (content.cells().isEmpty()) {
       return;
     }
-    var left = box.x() + CELL_PADDING * em;
-    var right = box.right() - CELL_PADDING * em;
-    surface.text(cell.label(), left, y, Surface.Anchor.START, LABEL_SIZE * em, false, ink);
-    surface.text(cell.figure(), right, y, Surface.Anchor.END, FIGURE_SIZE * em, true, ink);
+    switch (content.form()) {
+      case BAR -> bar(surface, content, bounds.snapped());
+      case LINES -> lines(surface, content, isFilled, bounds.snapped());
+      case GRID -> {
+        var places = cells(content, bounds);
+        for (int i = 0; i < places.size(); i++) {
+          paintTile(surface, content.cells().get(i), isFilled, places.get(i));
+        }
+      }
+    }
   }
 
-  private void lines(
-      Surface surface, MessageContent content, boolean hasNewState, Box frame, double em) {
-    if (hasNewState) {
-      box(surface, frame, (CORNER + FRAME) * em, 0, argb(content.cells().getFirst(), palette));
+  void paintTile(Surface surface, Cell cell, boolean isFilled, Box bounds) {
+    // Text is drawn at whole pixels, and would shake inside a frame that is not.
+    var box = bounds.snapped();
+    int ink = frame(surface, box, argb(cell, palette), isFilled);
+    var at = box.center();
+    if (cell.label().isEmpty()) {
+      text(surface, cell.figure(), at, figureFont(cell), true, ink);
+    } else {
+      text(
+          surface,
+          cell.label(),
+          new Point(at.x(), at.y() - 0.62 * em),
+          font(LABEL_SIZE),
+          false,
+          ink);
+      text(
+          surface,
+          cell.figure(),
+          new Point(at.x(), at.y() + 0.4 * em),
+          figureFont(cell),
+          true,
+          ink);
     }
-    var ink = hasNewState ? palette.onNode() : palette.muted();
-    var inner = frame.grown(-CELL_PADDING * em);
-    var y = inner.y() + 0.8 * em;
+  }
+
+  /// Draws a tile without its text, and returns the colour of that text.
+  private int frame(Surface surface, Box box, int argb, boolean isFilled) {
+    box(surface, box.grown(1.5), CORNER * em + 1.5, 0, palette.surface());
+    box(surface, box, CORNER * em, isFilled ? 0 : 2, argb);
+    return isFilled ? palette.onNode() : argb;
+  }
+
+  private void lines(Surface surface, MessageContent content, boolean isFilled, Box box) {
+    int ink = frame(surface, box, argb(content.cells().getFirst(), palette), isFilled);
+    double size = font(LINE_SIZE);
+    double left = box.x() + PADDING * em;
+    double y = box.y() + (PADDING + LINE_HEIGHT) * em / 2;
     for (var line : content.cells()) {
-      if (line.label().isEmpty()) {
-        surface.text(
-            line.figure(),
-            inner.center().x(),
-            y,
-            Surface.Anchor.MIDDLE,
-            FIGURE_SIZE * em,
-            true,
-            ink);
-      } else if (line.figure().isEmpty()) {
-        surface.text(line.label(), inner.center().x(), y, Surface.Anchor.MIDDLE, em, false, ink);
+      if (line.label().isEmpty() || line.figure().isEmpty()) {
+        var at = new Point(box.center().x(), y);
+        text(surface, line.figure() + line.label(), at, size, line.label().isEmpty(), ink);
       } else {
-        surface.text(
-            line.figure(), inner.x(), y, Surface.Anchor.START, FIGURE_SIZE * em, true, ink);
-        surface.text(line.label(), inner.right(), y, Surface.Anchor.END, em, false, ink);
+        double base = y + 0.36 * size;
+        double right = box.right() - PADDING * em;
+        surface.text(line.figure(), left, base, Surface.Anchor.START, size, true, ink);
+        surface.text(line.label(), right, base, Surface.Anchor.END, size, false, ink);
       }
       y += LINE_HEIGHT * em;
     }
   }
 
-  private void bar(Surface surface, MessageContent content, boolean hasNewState, Box box) {
+  private void bar(Surface surface, MessageContent content, Box bounds) {
+    frame(surface, bounds, palette.ink(), false);
+    var box = bounds.grown(-0.2 * em);
     var total = content.cells().stream().mapToDouble(Cell::updates).sum();
     var x = box.x();
     for (var cell : content.cells()) {
       var width = box.width() * cell.updates() / Math.max(1, total);
-      var color = hasNewState ? argb(cell, palette) : palette.line();
-      surface.fill(x, box.y(), width - 1, box.height(), color);
+      surface.fill(x, box.y(), width - 1, box.height(), argb(cell, palette));
       x += width;
     }
   }
 
-  /// Draws the arrowhead of a badge that travels along `link`.
-  public void paintArrowhead(Surface surface, boolean hasNewState, Box bounds, Segment link) {
+  Box titleBounds(String title, Point center) {
+    return Box.around(
+        center, TextWidth.of(title, font(TITLE_SIZE)) + 2 * PADDING * em, TITLE_HEIGHT * em);
+  }
+
+  void paintTitle(Surface surface, String title, Box bounds) {
+    var box = bounds.snapped();
+    int ink = frame(surface, box, palette.ink(), false);
+    text(surface, title, box.center(), font(TITLE_SIZE), true, ink);
+  }
+
+  /// Draws a word about something that is lost.
+  void paintLoss(Surface surface, String word, Point at) {
+    var box = titleBounds(word, at).snapped();
+    int ink = frame(surface, box, palette.cutText(), true);
+    text(surface, word, box.center(), font(TITLE_SIZE), true, ink);
+  }
+
+  /// The room between the two numbers of a comparison, in pixels.
+  double signWidth() {
+    return 0.9 * SIGN_SIZE * em;
+  }
+
+  /// Draws the ground of a comparison, with the sign in its middle.
+  void paintPlate(Surface surface, String sign, boolean isTie, Box pair) {
+    var box = pair.grown(0.2 * em).snapped();
+    int ink = isTie ? palette.cutText() : palette.ink();
+    box(surface, box, 1.6 * CORNER * em, 0, palette.surface());
+    box(surface, box, 1.6 * CORNER * em, 2, ink);
+    var at = box.center();
+    text(surface, sign, new Point(at.x(), at.y() - 0.1 * em), font(SIGN_SIZE), true, ink);
+  }
+
+  /// Draws the arrowhead of a message that travels along `link`.
+  public void paintArrowhead(Surface surface, Box bounds, Segment link) {
     var frame = bounds.snapped();
-    var length = arrowLength() * (hasNewState ? 1 : REDUCED_SCALE);
-    var argb = hasNewState ? palette.ink() : palette.muted();
+    var length = arrowLength();
     var dx = (link.end().x() - link.start().x()) / link.length();
     var dy = (link.end().y() - link.start().y()) / link.length();
     var center = frame.center();
     var far = frame.width() + frame.height();
-    var at =
-        frame
-            .grown(0.1 * length)
-            .exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
-    surface.arrowhead(at.x(), at.y(), length * dx, length * dy, 0.45 * length, argb);
+    var at = frame.grown(2).exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
+    surface.arrowhead(at.x(), at.y(), length * dx, length * dy, 0.55 * length, palette.ink());
+  }
+
+  private static void text(
+      Surface surface, String text, Point at, double size, boolean isBold, int argb) {
+    surface.text(text, at.x(), at.y() + 0.36 * size, Surface.Anchor.MIDDLE, size, isBold, argb);
   }
 
   public static void box(Surface surface, Box box, double radius, double thickness, int argb) {
@@ -226,19 +262,15 @@ public final class BadgePainter {
   }
 
   /// A whole font size, so that cached text is reused while the cards are resized.
-  private double em(MessageContent content, boolean hasNewState) {
-    if (content.form() == MessageContent.Form.NAME) {
-      return Math.rint(NAME_SIZE * fontSize);
-    }
-    return Math.rint(
-        hasNewState && content.cells().size() == 1 ? fontSize : REDUCED_SCALE * fontSize);
-  }
-
-  private static int columns(MessageContent content) {
-    return content.cells().size() <= MAX_SINGLE_COLUMN ? 1 : 2;
+  private double font(double ems) {
+    return Math.rint(ems * em);
   }
 
   private static int rows(MessageContent content) {
-    return Math.ceilDiv(content.cells().size(), columns(content));
+    return Math.ceilDiv(content.cells().size(), MAX_COLUMNS);
+  }
+
+  private static int columns(MessageContent content) {
+    return Math.ceilDiv(content.cells().size(), rows(content));
   }
 }

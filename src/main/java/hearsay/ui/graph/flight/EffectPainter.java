@@ -4,7 +4,6 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
@@ -24,16 +23,15 @@ final class EffectPainter {
   private static final int HALO_STEPS = 6;
 
   private final Palette palette;
-  private final MessagePainter dots;
+  private final double radius;
   private final double corner;
   private final double halo;
   private final CardSize cardSize;
   private final boolean isMotionReduced;
 
-  EffectPainter(
-      Palette palette, MessagePainter dots, CardMetrics metrics, boolean isMotionReduced) {
+  EffectPainter(Palette palette, double dotRadius, CardMetrics metrics, boolean isMotionReduced) {
     this.palette = palette;
-    this.dots = dots;
+    this.radius = dotRadius;
     this.corner = corner(metrics);
     this.halo = 0.32 * metrics.em();
     this.cardSize = metrics.size();
@@ -59,11 +57,8 @@ final class EffectPainter {
   private void paint(Surface surface, MessageEffect effect, Route route, Box to, double age) {
     switch (effect.kind()) {
       case APPLIED -> light(surface, to, BadgePainter.argb(effect.colour(), palette), age);
-      case REDUNDANT, DISCARDED -> unchanged(surface, effect.shape(), route, age);
-      case BUFFERED -> dots.paintBuffered(surface, end(route), fading(age));
-      case LOST ->
-          LossSign.paint(surface, palette, route.at(effect.fraction()), dots.radius(), age);
-      case REJECTED -> bounce(surface, effect.shape(), route, age);
+      case LOST -> LossSign.paint(surface, palette, route.at(effect.fraction()), radius, age);
+      case REJECTED -> bounce(surface, route, age);
       case FLASH -> flash(surface, route, age);
     }
   }
@@ -96,31 +91,16 @@ final class EffectPainter {
         Argb.faded(argb, isMotionReduced ? 0.9 : 1 - age * age));
   }
 
-  private void unchanged(Surface surface, MessageShape kind, Route route, double age) {
-    if (cardSize != CardSize.DOT && kind.transfersState()) {
-      dots.paintUnchanged(surface, end(route), fading(age));
-    }
-  }
-
-  private Point end(Route route) {
-    return route.at(Math.max(0.5, 1 - 1.6 * dots.radius() / Math.max(1, route.length())));
-  }
-
-  private double fading(double age) {
-    return isMotionReduced ? 1 : 3 * (1 - age);
-  }
-
-  private void bounce(Surface surface, MessageShape kind, Route route, double age) {
+  private void bounce(Surface surface, Route route, double age) {
     var flown = isMotionReduced ? 0.5 : 1 - (1 - age) * (1 - age);
-    var back = Math.min(0.4, dots.radius() * BOUNCE * flown / Math.max(1, route.length()));
+    var back = Math.min(0.4, radius * BOUNCE * flown / Math.max(1, route.length()));
     var at = route.at(1 - back);
     var opacity = age < 0.5 ? 1 : (1 - age) / 0.5;
-    surface.disc(at.x(), at.y(), dots.radius(kind), Argb.faded(palette.background(), opacity));
-    surface.ring(at.x(), at.y(), dots.radius(kind), 2.4, Argb.faded(palette.cut(), opacity));
+    surface.disc(at.x(), at.y(), radius, Argb.faded(palette.background(), opacity));
+    surface.ring(at.x(), at.y(), radius, 2.4, Argb.faded(palette.cut(), opacity));
   }
 
   private void flash(Surface surface, Route route, double age) {
-    route.draw(
-        surface, Math.max(2, dots.radius() * 0.4), Argb.faded(palette.ink(), 0.5 * (1 - age)));
+    route.draw(surface, Math.max(2, radius * 0.4), Argb.faded(palette.ink(), 0.5 * (1 - age)));
   }
 }

@@ -1,16 +1,18 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.journal.event.FrameKey;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// The subset of moving messages to draw. If there are so many messages that they would hide the
 /// nodes, only those on a sample of the links (1/2, 1/4 and so on) are drawn. Links are chosen by
 /// hash, so dots do not flicker and replays look identical.
 ///
-/// @param informative quorum messages, and those that carry state that is new to their receivers
+/// @param informative those that land
 /// @param redundant the other messages, unless they are hidden
 /// @param omitted the number of messages left out of the sample
 record FlightSample(
@@ -29,7 +31,8 @@ record FlightSample(
   private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   /// @param isSlowMotion whether to include messages that normally arrive too quickly to be seen
-  static FlightSample of(ClusterSnapshot snapshot, ShownMessages shown, boolean isSlowMotion) {
+  static FlightSample of(
+      ClusterSnapshot snapshot, Set<FrameKey> landing, ShownMessages shown, boolean isSlowMotion) {
     var shortest =
         isSlowMotion ? 0 : (long) (FlightTable.SHORTEST_SHOWN_NANOS * snapshot.clockRate());
     var informative = new ArrayList<InFlightMessage>();
@@ -38,7 +41,7 @@ record FlightSample(
       // During manual delivery, a message without a name is about to get one.
       var moves = !flight.waits() && !snapshot.isManual();
       if (moves && flight.dueNanos() - flight.sentAtNanos() >= shortest) {
-        if (MessageShape.isProminent(flight, snapshot)) {
+        if (landing.contains(flight.frame())) {
           informative.add(flight);
         } else if (shown.has(flight)) {
           redundant.add(flight);

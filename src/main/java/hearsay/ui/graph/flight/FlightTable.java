@@ -1,32 +1,34 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.engine.protocol.Message;
-import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.landing.Forecast;
+import hearsay.journal.landing.Landing;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/// An immutable, indexed list of the message dots to draw. The table is rebuilt only when the
+/// An immutable, indexed list of the moving messages to draw. The table is rebuilt only when the
 /// messages in flight or the card positions change.
 public final class FlightTable {
   /// The message count above which all messages on a directed link are drawn as one dot.
@@ -35,20 +37,8 @@ public final class FlightTable {
   /// The minimum transit time of a message drawn as a dot. A faster message makes its link flash.
   static final long SHORTEST_SHOWN_NANOS = 50_000_000;
 
-  /// The number of messages with new state above which all are drawn as dots instead of badges.
-  private static final int MAX_BADGES = 48;
-
-  /// The number of messages with new state above which only those being told have their names.
-  private static final int MAX_NAMES = 8;
-
-  /// With more messages than this, those of a user's own rule show a value without its state.
-  private static final int MAX_PRINTED_BADGES = 6;
-
-  /// Redundant messages have badges only while about this many entries or fewer are in flight.
-  private static final int MAX_REDUNDANT_ENTRIES = 16;
-
-  /// The most entries that a badge lists between small cards, where links are short.
-  private static final int MAX_SMALL_CELLS = 3;
+  /// The number of messages that land above which only the told one is a token.
+  private static final int MAX_TOKENS = 48;
 
   /// The fraction of its link over which a redundant message fades in, and fades out again once its
   /// side is up to date. What the last receivers forward thus never appears.
@@ -56,222 +46,134 @@ public final class FlightTable {
 
   public static final FlightTable EMPTY = new FlightTable(List.of());
 
-  /// A dot that represents one or more messages.
+  /// One or more messages on a link.
   ///
-  /// @param hasNewState whether it carries state that is new to the receiver, or is a quorum
-  ///   message
+  /// @param lands whether it is among the [Landings]; any other is faint
   /// @param isExternal whether the receiver is external, so that no delivery will be recorded
   /// @param frame the leading message
   /// @param position the journal position at which that message was sent
+  /// @param token what is drawn in place of a dot, if there is room
   public record Dot(
       Link link,
-      MessageShape kind,
       int count,
-      boolean hasNewState,
+      boolean lands,
       boolean isExternal,
       Route route,
       long sentAtNanos,
       long dueNanos,
       FrameKey frame,
       long position,
-      MessageContent content) {
-    private Dot withoutContent(MessageShape shape, boolean isNew) {
-      return with(shape, isNew, MessageContent.NONE);
+      @Nullable Token token) {}
+
+  /// What decides beside the journal how messages are drawn.
+  ///
+  /// @param ahead null unless even the fastest messages are drawn. A message without a delay is due
+  ///   at the instant it is sent, so its arrival is then read from these later entries.
+  public record View(
+      CardPlan plan,
+      ShownMessages shown,
+      Set<Concealed> concealed,
+      @Nullable List<JournalEntry> ahead) {
+    public View(CardPlan plan, ShownMessages shown) {
+      this(plan, shown, Set.of(), null);
     }
 
-    private Dot with(MessageShape shape, boolean isNew, MessageContent shown) {
-      return new Dot(
-          link,
-          shape,
-          count,
-          isNew,
-          isExternal,
-          route,
-          sentAtNanos,
-          dueNanos,
-          frame,
-          position,
-          shown);
+    public Token token(Landing landing, Replicas replicas) {
+      return Token.of(landing, replicas, plan.metrics().size(), shown.areNamed(), concealed);
     }
   }
 
   private final List<Dot> dots;
-
-  /// The list begins with the leaders of these, and their followers come next.
-  private final Crossings crossings;
-
-  private final List<Integer> badgeOrder;
-  private final boolean isBeforeFirstUpdate;
   private final int omitted;
   private final ShownMessages shown;
 
-  /// The messages whose badges come before all others.
-  private final Set<FrameKey> told;
-
   public FlightTable(List<Dot> dots) {
-    this(dots, Crossings.NONE, false, 0, ShownMessages.ALL, Set.of());
+    this(dots, 0, ShownMessages.ALL);
   }
 
-  private FlightTable(
-      List<Dot> dots,
-      Crossings crossings,
-      boolean isBeforeFirstUpdate,
-      int omitted,
-      ShownMessages shown,
-      Set<FrameKey> told) {
-    this.told = told;
-    this.crossings = crossings;
-    this.shown = shown;
-    this.omitted = omitted;
-    this.isBeforeFirstUpdate = isBeforeFirstUpdate;
+  private FlightTable(List<Dot> dots, int omitted, ShownMessages shown) {
     this.dots = List.copyOf(dots);
-    badgeOrder =
-        IntStream.range(0, size())
-            .filter(dot -> !content(dot).cells().isEmpty() && route(dot).length() > 1)
-            .boxed()
-            .sorted(
-                Comparator.comparingInt(this::rank)
-                    .thenComparing(dot -> !kind(dot).isQuorum())
-                    .thenComparingLong(this::position))
-            .toList();
+    this.omitted = omitted;
+    this.shown = shown;
   }
 
-  public static FlightTable of(ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown) {
-    return sampled(snapshot, plan, shown, false, Map.of());
-  }
-
-  /// Builds a table that includes even the fastest messages. A message without a delay is scheduled
-  /// to arrive at the instant it is sent, which leaves no time to animate it. Its actual arrival
-  /// time is therefore read from `ahead`, the journal entries that follow the snapshot.
-  public static FlightTable inSlowMotion(
-      ClusterSnapshot snapshot, CardPlan plan, ShownMessages shown, List<JournalEntry> ahead) {
+  public static FlightTable of(ClusterSnapshot snapshot, Landings landings, View view) {
+    var landing = landings.moving().stream().map(Landing::frame).collect(Collectors.toSet());
+    var sample = FlightSample.of(snapshot, landing, view.shown(), view.ahead() != null);
     var arrivals = new HashMap<FrameKey, Long>();
-    for (var entry : ahead) {
+    for (var entry : Objects.requireNonNullElse(view.ahead(), List.<JournalEntry>of())) {
       if (entry.event() instanceof JournalEvent.FrameDelivered delivered) {
         arrivals.put(delivered.frame(), entry.atNanos());
       }
     }
-    return sampled(snapshot, plan, shown, true, arrivals);
-  }
-
-  private static FlightTable sampled(
-      ClusterSnapshot snapshot,
-      CardPlan plan,
-      ShownMessages shown,
-      boolean isSlowMotion,
-      Map<FrameKey, Long> arrivals) {
-    var sample = FlightSample.of(snapshot, shown, isSlowMotion);
-    var crossings = Crossings.of(sample.informative(), snapshot, plan);
-    var others = crossings.others();
-    var informative = others.size();
-    Function<Message, MessageContent> none = _ -> MessageContent.NONE;
-    var isCustom = snapshot.rule().isCustom();
-    var size =
-        isCustom && informative > MAX_PRINTED_BADGES ? CardSize.SMALL : plan.metrics().size();
-    var content = informative > MAX_BADGES ? none : contents(snapshot, size);
-    var redundant =
-        sample.redundant().stream()
-            .filter(it -> hasBadge(it.message(), snapshot))
-            .mapToInt(it -> Math.max(1, it.message().size()))
-            .sum();
-    var hasRoom =
-        informative + redundant <= MAX_REDUNDANT_ENTRIES
-            && crossings.leaders().isEmpty()
-            && !snapshot.operations().acknowledged().isEmpty();
-    // Every round of whole states ends in a redundant one, which would be too loud at full size.
-    var isBrief =
-        (isCustom || !snapshot.rule().type().isCounter()) && plan.metrics().size() == CardSize.FULL;
-    var quiet = isBrief ? contents(snapshot, CardSize.SMALL) : content;
-    Function<Message, MessageContent> redundantContent =
-        message -> (hasRoom && hasBadge(message, snapshot) ? quiet : none).apply(message);
-    var dots = dots(others, true, plan, arrivals, content);
-    if (!isCustom) { // equal badges may stand for different states
-      markCopies(dots);
-    }
-    dots.addAll(dots(crossings.copies(), false, plan, arrivals, none));
-    dots.addAll(dots(sample.redundant(), false, plan, arrivals, redundantContent));
-    var drawn = dots.size() + sample.omitted() > MAX_UNMERGED ? merged(dots) : dots;
-    drawn.sort(FlightTable::topFirst);
-    drawn.addAll(0, dots(crossings.followers(), true, plan, arrivals, none));
-    drawn.addAll(0, dots(crossings.leaders(), true, plan, arrivals, it -> whole(it, snapshot)));
-    var isUnused = snapshot.operations().acknowledged().isEmpty();
-    return new FlightTable(drawn, crossings, isUnused, sample.omitted(), shown, Set.of());
-  }
-
-  /// Several peers may send a node the same entries. Only the copy that is due first can change its
-  /// state, so the others are drawn as redundant, which leaves room for one large badge.
-  private static void markCopies(List<Dot> dots) {
-    var seen = new HashSet<Map.Entry<String, MessageContent>>();
-    dots.sort(Comparator.comparingLong(Dot::dueNanos).thenComparingLong(Dot::position));
-    dots.replaceAll(
-        dot ->
-            dot.kind().isQuorum()
-                    || dot.content().cells().size() < 2
-                    || seen.add(Map.entry(dot.link().to(), dot.content()))
-                ? dot
-                : dot.withoutContent(dot.kind(), false));
-  }
-
-  /// A large badge has room for the entries, whatever the cards show.
-  private static MessageContent whole(Message message, ClusterSnapshot snapshot) {
-    return MessageContent.of(message, Replicas.of(snapshot), Replicas.MAX_ROW_ENTRIES);
-  }
-
-  /// Whether a redundant message gets a badge if there is room.
-  private static boolean hasBadge(Message message, ClusterSnapshot snapshot) {
-    return snapshot.rounds().isOn() || MessageShape.of(message).transfersState();
-  }
-
-  private static Function<Message, MessageContent> contents(
-      ClusterSnapshot snapshot, CardSize size) {
-    var replicas = Replicas.of(snapshot);
-    var maxCells = size == CardSize.FULL ? Replicas.MAX_ROW_ENTRIES : MAX_SMALL_CELLS;
-    // A node sends the same message to all its peers.
-    var contents = new HashMap<Message, MessageContent>();
-    return size == CardSize.DOT || replicas.style() == EntryStyle.DOT
-        ? _ -> MessageContent.NONE
-        : message ->
-            contents.computeIfAbsent(
-                message,
-                it ->
-                    snapshot.rounds().isOn()
-                        ? MessageContent.inRound(it, replicas, maxCells)
-                        : MessageContent.of(it, replicas, maxCells));
-  }
-
-  private static List<Dot> dots(
-      List<InFlightMessage> flights,
-      boolean haveNewState,
-      CardPlan plan,
-      Map<FrameKey, Long> arrivals,
-      Function<Message, MessageContent> content) {
-    var dots = new ArrayList<Dot>();
-    for (var flight : flights) {
-      var route = plan.route(flight.link());
-      if (route != null) {
-        dots.add(
-            new Dot(
-                flight.link(),
-                MessageShape.of(flight.message()),
-                1,
-                haveNewState,
-                flight.isExternal(),
-                route,
-                flight.sentAtNanos(),
-                arrivals.getOrDefault(flight.frame(), flight.dueNanos()),
-                flight.frame(),
-                flight.position(),
-                content.apply(flight.message())));
+    var tokens = tokens(snapshot, landings, view);
+    var drawn = new ArrayList<Dot>();
+    var plain = new ArrayList<Dot>();
+    for (var flights : List.of(sample.informative(), sample.redundant())) {
+      for (var flight : flights) {
+        var route = view.plan().route(flight.link());
+        var frame = flight.frame();
+        if (route != null) {
+          (tokens.containsKey(frame) ? drawn : plain)
+              .add(
+                  new Dot(
+                      flight.link(),
+                      1,
+                      landing.contains(frame),
+                      flight.isExternal(),
+                      route,
+                      flight.sentAtNanos(),
+                      arrivals.getOrDefault(frame, flight.dueNanos()),
+                      frame,
+                      flight.position(),
+                      tokens.get(frame)));
+        }
       }
     }
-    return dots;
+    // The token that arrives next is on top, because it is the one being compared.
+    drawn.sort(Comparator.comparingLong(Dot::dueNanos).thenComparingLong(Dot::position));
+    var dots = plain.size() + sample.omitted() > MAX_UNMERGED ? merged(plain) : plain;
+    dots.sort(FlightTable::topFirst);
+    drawn.addAll(dots);
+    return new FlightTable(drawn, sample.omitted(), view.shown());
   }
 
-  /// Compares dots by stacking order, topmost first. Dots that carry new state come first, and ties
-  /// go to the most recently sent dot.
+  /// Between discs, only the told message has room for a token, in the gap between two islands. On
+  /// *Inside*, it always has one, and so has the message that the user has picked.
+  private static Map<FrameKey, Token> tokens(
+      ClusterSnapshot snapshot, Landings landings, View view) {
+    var tokens = new HashMap<FrameKey, Token>();
+    if (view.concealed().contains(Concealed.STATE) || snapshot.flights().isEmpty()) {
+      return tokens;
+    }
+    var plan = view.plan();
+    var isNamed = view.shown().areNamed();
+    var areDiscs = plan.metrics().size() == CardSize.DOT;
+    var wanted = new ArrayList<Landing>();
+    if (!areDiscs && landings.moving().size() <= MAX_TOKENS) {
+      wanted.addAll(landings.moving());
+    } else if (isNamed || !areDiscs || (!plan.islands().isEmpty() && !snapshot.rounds().isOn())) {
+      landings.told().filter(it -> it.end() == null).ifPresent(wanted::add);
+    }
+    Optional.ofNullable(view.shown().selected())
+        .filter(_ -> isNamed)
+        .map(snapshot.flights()::get)
+        .flatMap(it -> Forecast.of(it, snapshot))
+        .ifPresent(wanted::add);
+    if (!wanted.isEmpty()) {
+      var replicas = Replicas.of(snapshot);
+      wanted.forEach(it -> tokens.computeIfAbsent(it.frame(), _ -> view.token(it, replicas)));
+    }
+    // What a message of an imported trace carries is not known.
+    tokens.values().removeIf(it -> snapshot.isTraced());
+    return tokens;
+  }
+
+  /// Compares dots by stacking order, topmost first. Dots that land come first, and ties go to the
+  /// most recently sent dot.
   private static int topFirst(Dot one, Dot other) {
-    if (one.hasNewState() != other.hasNewState()) {
-      return one.hasNewState() ? -1 : 1;
+    if (one.lands() != other.lands()) {
+      return one.lands() ? -1 : 1;
     }
     return one.position() == other.position()
         ? Long.compare(other.dueNanos(), one.dueNanos())
@@ -285,13 +187,8 @@ public final class FlightTable {
     return new ArrayList<>(byLink.values());
   }
 
-  /// Merges two dots, preferring the shape of a dot that carries new state. The order of the
-  /// arguments does not affect the result.
+  /// The order of the arguments does not affect the result.
   private static Dot merge(Dot one, Dot other) {
-    var isFirst =
-        one.hasNewState() == other.hasNewState()
-            ? one.kind().compareTo(other.kind()) <= 0
-            : one.hasNewState();
     var isAhead =
         one.dueNanos() == other.dueNanos()
             ? one.position() < other.position()
@@ -299,45 +196,15 @@ public final class FlightTable {
     var foremost = isAhead ? one : other;
     return new Dot(
         one.link(),
-        isFirst ? one.kind() : other.kind(),
         one.count() + other.count(),
-        one.hasNewState() || other.hasNewState(),
+        one.lands() || other.lands(),
         foremost.isExternal(),
         one.route(),
         foremost.sentAtNanos(),
         foremost.dueNanos(),
         foremost.frame(),
         foremost.position(),
-        MessageContent.NONE);
-  }
-
-  /// Returns the same messages as plain discs, which look alike for all data types.
-  public FlightTable withoutContent() {
-    var plain = dots.stream().map(dot -> dot.withoutContent(MessageShape.DELTA, dot.hasNewState()));
-    return new FlightTable(
-        plain.toList(), Crossings.NONE, isBeforeFirstUpdate, omitted, shown, Set.of());
-  }
-
-  /// Returns the same messages as the *Inside* stage draws them. Those in `told` have their names,
-  /// and so have those with news while there are few. All others are dots.
-  public FlightTable named(ClusterSnapshot snapshot, Set<FrameKey> told) {
-    var replicas = Replicas.of(snapshot);
-    var hasRoom = dots.stream().filter(Dot::hasNewState).count() <= MAX_NAMES;
-    var named = new ArrayList<Dot>();
-    for (var dot : dots) {
-      var flight = snapshot.flights().get(dot.frame());
-      var content =
-          flight != null && (told.contains(dot.frame()) || (hasRoom && dot.hasNewState()))
-              ? MessageContent.named(flight.message(), replicas)
-              : MessageContent.NONE;
-      named.add(dot.with(dot.kind(), dot.hasNewState(), content));
-    }
-    return new FlightTable(named, Crossings.NONE, isBeforeFirstUpdate, omitted, shown, told);
-  }
-
-  /// Whether the counter has never been updated. Messages are drawn paler until the first update.
-  public boolean isBeforeFirstUpdate() {
-    return isBeforeFirstUpdate;
+        null);
   }
 
   public int messageCount() {
@@ -349,49 +216,32 @@ public final class FlightTable {
     return omitted;
   }
 
+  /// Whether the tokens show their types, as on the *Inside* stage.
+  boolean areNamed() {
+    return shown.areNamed();
+  }
+
+  /// Whether a token moves that will change nothing.
+  public boolean hasBounce() {
+    return dots.stream()
+        .anyMatch(
+            it -> it.token() != null && it.token().landing().outcome() != Landing.Outcome.TAKEN);
+  }
+
   public int size() {
     return dots.size();
   }
 
-  /// Lists the dots that have content: by rank, quorum messages before gossip, and then the oldest
-  /// first.
-  List<Integer> badgeOrder() {
-    return badgeOrder;
-  }
-
-  /// A badge gives way to those of a lower rank.
-  int rank(int dot) {
-    return isLeader(dot) || told.contains(frame(dot)) ? 0 : hasNewState(dot) ? 1 : 2;
-  }
-
-  boolean isNamed(int dot) {
-    return content(dot).form() == MessageContent.Form.NAME;
-  }
-
-  /// Whether a dot leads the messages from one island to another, and is drawn large.
-  boolean isLeader(int dot) {
-    return dot < crossings.leaders().size();
-  }
-
-  /// Whether a dot accompanies a leader, and is drawn small.
-  boolean isFollower(int dot) {
-    return !isLeader(dot) && dot < crossings.leaders().size() + crossings.followers().size();
-  }
-
-  MessageShape kind(int dot) {
-    return dots.get(dot).kind();
-  }
-
-  MessageContent content(int dot) {
-    return dots.get(dot).content();
+  @Nullable Token token(int dot) {
+    return dots.get(dot).token();
   }
 
   int count(int dot) {
     return dots.get(dot).count();
   }
 
-  boolean hasNewState(int dot) {
-    return dots.get(dot).hasNewState();
+  boolean lands(int dot) {
+    return dots.get(dot).lands();
   }
 
   /// Whether a dot has faded out, or has reached an external node, for which no delivery will be
@@ -403,10 +253,9 @@ public final class FlightTable {
   /// A dot's opacity, from 0 to 1, after a fraction of its way.
   double opacity(int dot, double fraction) {
     var it = dots.get(dot);
-    if (it.hasNewState() || shown.isPinned(it.frame())) {
+    if (it.lands() || shown.isPinned(it.frame())) {
       return 1;
     }
-    // Outside a catch-up, only a copy of an informative message is in the table.
     return shown
         .catchUp(it.link(), it.position(), it.sentAtNanos())
         .map(catchUp -> Math.min(fraction, fraction(dot, catchUp.untilNanos())))
@@ -443,7 +292,7 @@ public final class FlightTable {
       var fraction = fraction(dot, clusterNanos);
       var distance = route(dot).part(fraction(dot, sinceNanos), fraction).distance(point);
       if (!isGone(dot, fraction)
-          && (dots.get(dot).hasNewState() || !skipsRedundant)
+          && (dots.get(dot).lands() || !skipsRedundant)
           && distance <= reach.applyAsDouble(dot)
           && distance < least) {
         nearest = OptionalInt.of(dot);

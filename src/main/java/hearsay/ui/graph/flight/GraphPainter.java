@@ -1,16 +1,14 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.journal.event.FrameKey;
-import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardMetrics;
-import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntToDoubleFunction;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The painter of the graph's animated layer: messages, their effects and highlights. Painting
@@ -20,35 +18,18 @@ public final class GraphPainter {
   /// small, fast dots are hard to click.
   private static final double HIT_RADIUS_FACTOR = 4;
 
-  /// The smallest font size of a badge, in pixels.
-  private static final double MIN_BADGE_EM = 13;
-
-  // The most that a large badge takes: of its link's length, of an island's shorter edge, and as
-  // its
-  // font size in the island's em.
-  private static final double LEADER_SHARE = 0.75;
-  private static final double LEADER_BREADTH = 0.4;
-  private static final double LEADER_EMS = 2.4;
-
-  /// The arrowhead of a name is larger, so that it stands out from the ring around that name.
-  private static final double NAME_ARROW_EMS = 1.7;
-
-  private final BadgePainter badgePainter;
-  private final BadgePainter nameArrows;
   private final MessagePainter messagePainter;
   private final EffectPainter effectPainter;
   private final HighlightPainter highlightPainter;
-  private final CardPlan plan;
+  private final LandingStage stage;
 
-  public GraphPainter(Palette palette, CardPlan plan, boolean isMotionReduced) {
-    var em = dotEm(plan.metrics());
-    this.plan = plan;
-    this.badgePainter = new BadgePainter(palette, Math.max(MIN_BADGE_EM, em));
-    this.nameArrows = new BadgePainter(palette, NAME_ARROW_EMS * Math.max(MIN_BADGE_EM, em));
-    this.messagePainter = new MessagePainter(palette, em, isMotionReduced);
-    this.highlightPainter = new HighlightPainter(palette, plan, messagePainter);
-    this.effectPainter =
-        new EffectPainter(palette, messagePainter, plan.metrics(), isMotionReduced);
+  public GraphPainter(LandingStage stage, boolean isMotionReduced) {
+    var palette = stage.palette();
+    var metrics = stage.plan().metrics();
+    this.stage = stage;
+    messagePainter = new MessagePainter(palette, dotEm(metrics), isMotionReduced);
+    highlightPainter = new HighlightPainter(palette, stage.plan());
+    effectPainter = new EffectPainter(palette, messagePainter.radius(), metrics, isMotionReduced);
   }
 
   /// The font size from which the size of message dots is derived.
@@ -73,7 +54,8 @@ public final class GraphPainter {
     return messagePainter.radius();
   }
 
-  /// Paints one frame, positioning messages by `clusterNanos` and fading effects by `realNanos`.
+  /// Paints what passes under the cards, positioning messages by `clusterNanos` and fading effects
+  /// by `realNanos`.
   public void paint(
       Surface surface,
       FlightTable flights,
@@ -86,74 +68,64 @@ public final class GraphPainter {
       messagePainter.paintActiveLinks(surface, flights);
     }
     highlightPainter.paintLinks(surface, highlights);
-    var badges = badges(flights, clusterNanos);
-    messagePainter.paint(surface, flights, badges.keySet(), clusterNanos);
-    effectPainter.paint(surface, effects, plan, realNanos);
-    IntToDoubleFunction opacity = dot -> flights.opacity(dot, flights.fraction(dot, clusterNanos));
-    // All arrowheads come first, so that none covers another badge's text.
-    badges.forEach(
-        (dot, box) ->
-            surface.faded(
-                opacity.applyAsDouble(dot),
-                () ->
-                    (flights.isNamed(dot) ? nameArrows : painter(flights, dot))
-                        .paintArrowhead(
-                            surface,
-                            flights.hasNewState(dot) || flights.isNamed(dot),
-                            box,
-                            heading(flights, dot, box))));
-    badges.forEach(
-        (dot, box) ->
-            surface.faded(
-                opacity.applyAsDouble(dot),
-                () ->
-                    painter(flights, dot)
-                        .paint(surface, flights.content(dot), flights.hasNewState(dot), box)));
+    messagePainter.paint(surface, flights, clusterNanos);
+    effectPainter.paint(surface, effects, stage.plan(), realNanos);
   }
 
-  /// A name points straight at its receiver, because the steep ends of an arc point at no node.
-  private static Segment heading(FlightTable flights, int dot, Box badge) {
-    var route = flights.route(dot);
-    return flights.isNamed(dot)
-        ? new Segment(route.start(), route.end())
-        : route.headingNear(badge.center());
+  /// Paints the moving messages that have tokens, which belong above the cards.
+  public void paintTokens(Surface surface, FlightTable flights, long clusterNanos) {
+    for (int dot = flights.size() - 1; dot >= 0; dot--) {
+      double time = time(flights, dot, clusterNanos);
+      motion(flights, dot, clusterNanos).ifPresent(it -> it.paint(surface, time));
+    }
   }
 
-  /// Paints a ring around a message, if it is moving.
+  private static double time(FlightTable flights, int dot, long clusterNanos) {
+    return Math.min(Motion.OVERDUE, flights.fraction(dot, clusterNanos));
+  }
+
+  private Optional<Motion> motion(FlightTable flights, int dot, long clusterNanos) {
+    var token = flights.token(dot);
+    return token == null || flights.isGone(dot, flights.fraction(dot, clusterNanos))
+        ? Optional.empty()
+        : stage.motion(token, null);
+  }
+
+  /// Paints a ring around a message, while it is on its link.
   public void paintRing(
       Surface surface, FlightTable flights, @Nullable FrameKey frame, long clusterNanos) {
-    if (frame != null) {
-      highlightPainter.paintRing(
-          surface, frame, flights, badges(flights, clusterNanos), clusterNanos);
+    for (int dot = 0; frame != null && dot < flights.size(); dot++) {
+      if (flights.frame(dot).equals(frame)) {
+        var box = badges(flights, clusterNanos).get(dot);
+        if (flights.token(dot) == null) {
+          var ring = Box.around(flights.pointAt(dot, clusterNanos), dotRadius(), dotRadius());
+          highlightPainter.paintRing(
+              surface, ring.grown(flights.lands(dot) ? dotRadius() / 2 : 0), dotRadius());
+        } else if (box != null) {
+          highlightPainter.paintRing(surface, box, 0.4 * stage.em());
+        }
+      }
     }
   }
 
-  /// The bounds of the messages that are drawn as badges, by their index in `flights`.
-  Map<Integer, Box> badges(FlightTable flights, long clusterNanos) {
-    return BadgeLayout.of(
-        flights, dot -> painter(flights, dot), plan.boxes().values(), clusterNanos);
-  }
-
-  private BadgePainter painter(FlightTable flights, int dot) {
-    if (!flights.isLeader(dot)) {
-      return badgePainter;
+  /// The bounds of the tokens that are on their links, by their index in `flights`.
+  public Map<Integer, Box> badges(FlightTable flights, long clusterNanos) {
+    var boxes = new LinkedHashMap<Integer, Box>();
+    for (int index = 0; index < flights.size(); index++) {
+      int dot = index;
+      motion(flights, dot, clusterNanos)
+          .flatMap(it -> it.bounds(time(flights, dot, clusterNanos)))
+          .ifPresent(box -> boxes.put(dot, box));
     }
-    var island = plan.islands().getFirst();
-    var route = flights.route(dot);
-    return badgePainter.enlarged(
-        flights.content(dot),
-        route.heading(0.5),
-        LEADER_SHARE * route.length(),
-        LEADER_BREADTH * Math.min(island.body().width(), island.body().height()),
-        LEADER_EMS * island.em());
+    return boxes;
   }
 
-  /// How far the arrowhead of a badge extends beyond its frame, in pixels.
+  /// How far the arrowhead of a token extends beyond it, in pixels.
   double arrowLength() {
-    return badgePainter.arrowLength();
+    return stage.badges().arrowLength();
   }
 
-  double hitRadius(MessageShape kind) {
-    return HIT_RADIUS_FACTOR * messagePainter.radius(kind);
+  double hitRadius() {
+    return HIT_RADIUS_FACTOR * dotRadius();
   }
 }

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.journal.event.FrameKey;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -9,7 +8,6 @@ import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.LinkHighlight;
-import java.util.Map;
 
 /// The painter of highlights: arrows along links and a ring around the selected message.
 final class HighlightPainter {
@@ -17,13 +15,11 @@ final class HighlightPainter {
 
   private final Palette palette;
   private final CardPlan plan;
-  private final MessagePainter dots;
   private final double thickness;
 
-  HighlightPainter(Palette palette, CardPlan plan, MessagePainter dots) {
+  HighlightPainter(Palette palette, CardPlan plan) {
     this.palette = palette;
     this.plan = plan;
-    this.dots = dots;
     this.thickness = Math.max(2.5, 0.32 * GraphPainter.linkEm(plan.metrics()));
   }
 
@@ -52,29 +48,7 @@ final class HighlightPainter {
     route.chevron(surface, Math.max(0.5, 1 - 3 / length), depth, 0.6 * depth, thickness, color);
   }
 
-  void paintRing(
-      Surface surface,
-      FrameKey key,
-      FlightTable flights,
-      Map<Integer, Box> badges,
-      long clusterNanos) {
-    for (var dot = 0; dot < flights.size(); dot++) {
-      if (flights.frame(dot).equals(key)) {
-        var size = 2 * dots.radius(flights.kind(dot));
-        var box =
-            badges.getOrDefault(dot, Box.around(flights.pointAt(dot, clusterNanos), size, size));
-        var isCovered =
-            !badges.containsKey(dot) && badges.values().stream().anyMatch(box::overlaps);
-        if (isCovered) {
-          return;
-        }
-        BadgePainter.box(
-            surface,
-            box.grown(RING),
-            (flights.isNamed(dot) ? RING : size / 2) + RING,
-            3,
-            palette.accent());
-      }
-    }
+  void paintRing(Surface surface, Box message, double corner) {
+    BadgePainter.box(surface, message.grown(RING), corner + RING, 3, palette.accent());
   }
 }

@@ -1,15 +1,17 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.node.gossip.GossipMessages;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
+import hearsay.journal.description.NumberText;
 import hearsay.journal.description.PrintedText;
 import hearsay.journal.description.Replicas;
+import hearsay.journal.landing.SlotComparison;
+import hearsay.journal.snapshot.LostUpdates;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,13 +26,10 @@ public record MessageContent(List<Cell> cells, Form form) {
     /// A stacked bar without text.
     BAR,
     /// Lines of text, each with its figure before its label.
-    LINES,
-    /// One cell, whose figure is the message's name.
-    NAME
+    LINES
   }
 
   private static final Texts BADGES = Texts.of(MessageContent.class, "badges");
-  private static final Texts ROUNDS = Texts.of(MessageContent.class, "rounds");
   private static final Texts CART = Texts.of(MessageContent.class, "cart");
 
   // A badge must fit on a link. The inspector shows what is left out.
@@ -54,6 +53,10 @@ public record MessageContent(List<Cell> cells, Form form) {
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row
   ///   fits, a state shows only its value.
   public static MessageContent of(Message message, Replicas replicas, int maxCells) {
+    var pair = LostUpdates.carried(message);
+    if (pair != null) {
+      return new MessageContent(List.of(SlotComparison.cell(pair)), Form.GRID);
+    }
     var description = Description.of(message, replicas);
     var isBrief = maxCells < Replicas.MAX_ROW_ENTRIES;
     if (!description.value().isEmpty()) {
@@ -75,35 +78,31 @@ public record MessageContent(List<Cell> cells, Form form) {
     return kind.name().replace('_', ' ');
   }
 
-  /// Returns the badge of a message on the *Inside* stage: its type, followed by its content if
-  /// that is short, as in "PULL v2", "PUSH v3: 3", "DELTA n1: 3" or "DIGEST".
-  public static MessageContent named(Message message, Replicas replicas) {
-    var cells = of(message, replicas, 1).cells();
-    var cell = cells.size() == 1 ? cells.getFirst() : bold("");
-    var content = content(message, cell);
+  /// Returns a message as one line: its type, followed by its content if that is short, as in "PULL
+  /// v2", "PUSH v3: 3", "DELTA n1: 3" or "DIGEST".
+  public static String line(Message message, Replicas replicas) {
+    var content = brief(message, replicas);
     var name = name(message.kind());
-    var text =
-        content.isEmpty() || content.length() > MAX_PRINTED_LENGTH ? name : name + " " + content;
-    return new MessageContent(List.of(Cell.of(text, cell.colour())), Form.NAME);
+    return content.isEmpty() || content.length() > MAX_PRINTED_LENGTH ? name : name + " " + content;
   }
 
   /// A pull shows only its version, because it asks for a value and does not offer one.
-  private static String content(Message message, Cell cell) {
-    if (message.kind().isQuorum() || MessageShape.of(message) == MessageShape.DIGEST) {
-      return message instanceof Message.Pull ? cell.label() : "";
+  private static String brief(Message message, Replicas replicas) {
+    var pair = LostUpdates.carried(message);
+    if (pair != null) {
+      var version = "v" + NumberText.of(pair.version());
+      return message instanceof Message.Pull
+          ? version
+          : version + ": " + NumberText.of(pair.value());
     }
+    var cells = of(message, replicas, 1).cells();
+    if (cells.size() != 1 || message.kind().isQuorum() || message.kind().opensExchange()) {
+      return "";
+    }
+    var cell = cells.getFirst();
     return cell.label().isEmpty() || message instanceof Message.OfOperations
         ? cell.figure()
         : cell.label() + ": " + cell.figure();
-  }
-
-  /// Like [#of], for a message of a gossip round. One that offers no state shows its purpose.
-  static MessageContent inRound(Message message, Replicas replicas, int maxCells) {
-    if (GossipMessages.offered(message).isPresent()) {
-      return of(message, replicas, maxCells);
-    }
-    var word = ROUNDS.get(message instanceof Message.Feedback ? "feedback" : "request");
-    return new MessageContent(List.of(bold(word)), Form.LINES);
   }
 
   /// Returns the lines of a state. They start with its value, unless they name its items.
@@ -161,7 +160,7 @@ public record MessageContent(List<Cell> cells, Form form) {
   }
 
   /// Keeps both ends of a long name, because names often differ only in a suffix.
-  private static Cell shortened(Cell cell) {
+  static Cell shortened(Cell cell) {
     var points = cell.label().codePoints().toArray();
     if (cell.replica() == null || points.length <= MAX_LABEL_LENGTH) {
       return cell;

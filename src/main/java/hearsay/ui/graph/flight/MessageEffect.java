@@ -12,7 +12,6 @@ import hearsay.journal.event.Link;
 public record MessageEffect(
     Kind kind,
     Link link,
-    MessageShape shape,
     double fraction,
     String text,
     int colour,
@@ -22,12 +21,6 @@ public record MessageEffect(
   public enum Kind {
     /// A halo around a card whose state changed, or a pulse around a disc.
     APPLIED(700),
-    /// A fading equals sign at the receiver's card, shown when a message is redundant.
-    REDUNDANT(600),
-    /// A labelled equals sign, shown when the receiver discards a duplicate of an operation.
-    DISCARDED(2_200),
-    /// A pause sign at the receiver's card, shown when it buffers an operation.
-    BUFFERED(1_200),
     /// A ✕ at the point where a message was lost.
     LOST(1_600),
     /// A bounce off the receiver's card, shown when a message is rejected.

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.base.text.Texts;
+import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.PrintedText;
@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// The active [MessageEffect] animations, derived from journal entries. Each animation starts at
 /// its journal entry's timestamp, so the live view and a replay look the same.
 public final class MessageEffects {
-  private static final Texts BADGES = Texts.of(MessageEffects.class, "badges");
 
   /// The fault of a user's own rule is cut to fit a link. The inspector shows all of it.
   private static final int MAX_FAULT_LENGTH = 40;
@@ -42,7 +41,7 @@ public final class MessageEffects {
 
   private final ArrayDeque<MessageEffect> effects = new ArrayDeque<>();
 
-  /// The routine messages that have effects, by the effects' journal positions.
+  /// The routine messages that are lost, by the effects' journal positions.
   private final NavigableMap<Long, Routine> routines = new TreeMap<>();
 
   private record Routine(FrameKey frame, MessageKind kind, long sentPosition) {}
@@ -123,31 +122,29 @@ public final class MessageEffects {
       JournalEntry entry,
       ClusterSnapshot at,
       Map<FrameKey, JournalEntry> sends) {
-    var shape = MessageShape.of(frame);
     var flight = flight(at, frame.frame());
     // A message whose send is not known counts as having arrived at once.
     var sent = sends.getOrDefault(frame.frame().original(), entry);
     if (changesState(frame)
         && entry.atNanos() - (flight == null ? sent.atNanos() : flight.sentAtNanos())
             < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
-      addArrival(MessageEffect.Kind.FLASH, frame.link(), shape, "", Cell.NEUTRAL, entry);
+      addArrival(MessageEffect.Kind.FLASH, frame.link(), "", Cell.NEUTRAL, entry);
     }
-    // An older version is routine gossip, unlike a conflict between equal versions.
-    var kind = frame.reason().hasKey("version.old") ? MessageEffect.Kind.REDUNDANT : kind(frame);
-    var reason = kind == MessageEffect.Kind.REJECTED ? frame.reason().text() : "";
-    var text =
-        frame.after().rule().isCustom() ? PrintedText.line(reason, MAX_FAULT_LENGTH) : reason;
-    var isDiscarded = kind == MessageEffect.Kind.DISCARDED;
-    if ((kind == MessageEffect.Kind.REDUNDANT || isDiscarded)
-        && !shape.isQuorum()
-        && (flight == null || !flight.waits())) {
-      var sentPosition = flight == null ? sent.position() : flight.position();
-      routines.put(entry.position(), new Routine(frame.frame(), frame.kind(), sentPosition));
+    if (changesState(frame)) {
+      int colour = at.nodes().size() <= Replicas.MAX_BAR_NODES ? colour(frame) : Cell.NEUTRAL;
+      addArrival(MessageEffect.Kind.APPLIED, frame.link(), "", colour, entry);
+    } else if (isRejected(frame)) {
+      var reason = frame.reason().text();
+      var text =
+          frame.after().rule().isCustom() ? PrintedText.line(reason, MAX_FAULT_LENGTH) : reason;
+      addArrival(MessageEffect.Kind.REJECTED, frame.link(), text, Cell.NEUTRAL, entry);
     }
-    var hasColour =
-        kind == MessageEffect.Kind.APPLIED && at.nodes().size() <= Replicas.MAX_BAR_NODES;
-    var label = isDiscarded ? BADGES.get("discarded") : text;
-    addArrival(kind, frame.link(), shape, label, hasColour ? colour(frame) : Cell.NEUTRAL, entry);
+  }
+
+  /// An older version is routine gossip, unlike a conflict between equal versions.
+  private static boolean isRejected(JournalEvent.FrameDelivered frame) {
+    return (frame.reception() == Reception.REFUSED || frame.reception() == Reception.IGNORED)
+        && !frame.reason().hasKey("version.old");
   }
 
   /// A state without a history does not name its authors, so its sender stands in for them.
@@ -157,35 +154,19 @@ public final class MessageEffects {
   }
 
   private void addArrival(
-      MessageEffect.Kind kind,
-      Link link,
-      MessageShape shape,
-      String text,
-      int colour,
-      JournalEntry entry) {
-    add(new MessageEffect(kind, link, shape, 1, text, colour, startNanos(entry), entry.position()));
-  }
-
-  private static MessageEffect.Kind kind(JournalEvent.FrameDelivered frame) {
-    return switch (frame.reception()) {
-      case CHANGED ->
-          changesState(frame) ? MessageEffect.Kind.APPLIED : MessageEffect.Kind.REDUNDANT;
-      case KNEW ->
-          frame.kind() == MessageKind.OPERATION
-              ? MessageEffect.Kind.DISCARDED
-              : MessageEffect.Kind.REDUNDANT;
-      case BUFFERED -> MessageEffect.Kind.BUFFERED;
-      case REFUSED, IGNORED -> MessageEffect.Kind.REJECTED;
-    };
+      MessageEffect.Kind kind, Link link, String text, int colour, JournalEntry entry) {
+    add(new MessageEffect(kind, link, 1, text, colour, startNanos(entry), entry.position()));
   }
 
   private void lost(JournalEvent.FrameLost lost, JournalEntry entry, ClusterSnapshot at) {
     var flight = flight(at, lost.frame());
-    if (flight != null && !flight.waits() && !MessageShape.isProminent(flight, at)) {
+    if (flight != null
+        && !flight.waits()
+        && !flight.message().kind().isQuorum()
+        && !StateChange.isPossible(flight, at)) {
       routines.put(
           entry.position(), new Routine(lost.frame(), flight.message().kind(), flight.position()));
     }
-    var shape = flight == null ? MessageShape.CONTROL : MessageShape.of(flight.message());
     // A message lost on sending or while waiting is marked in the middle of the link.
     var fraction =
         flight != null && !flight.waits() && entry.atNanos() > flight.sentAtNanos()
@@ -195,7 +176,6 @@ public final class MessageEffects {
         new MessageEffect(
             MessageEffect.Kind.LOST,
             lost.link(),
-            shape,
             fraction,
             lost.reason().text(),
             Cell.NEUTRAL,

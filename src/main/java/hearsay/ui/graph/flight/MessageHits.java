@@ -35,11 +35,10 @@ public record MessageHits(
         dot ->
             pointedAt.equals(Optional.of(flights.link(dot).undirected()))
                 ? ALONG_LINK
-                : painter.hitRadius(flights.kind(dot));
+                : painter.hitRadius();
     var nanos = now.clusterNanos();
     var since = nanos - (long) (REACTION_NANOS * now.snapshot().clockRate());
     return badgeAt(point)
-        .filter(dot -> !isMoving || flights.hasNewState(dot) || flights.isNamed(dot))
         .or(() -> flights.near(point, isMoving, reach, since, nanos).stream().boxed().findAny())
         .map(flights::frame);
   }
@@ -48,7 +47,7 @@ public record MessageHits(
   /// counts, and only where it is drawn, so that the rest of its link can still be cut.
   public Optional<FrameKey> pickedAt(Point point) {
     if (isMoving()) {
-      return badgeAt(point).filter(flights::isNamed).map(flights::frame);
+      return badgeAt(point).filter(_ -> flights.areNamed()).map(flights::frame);
     }
     var nanos = now.clusterNanos();
     var reach = Math.max(MIN_CLICK_RADIUS, painter.dotRadius());

@@ -21,7 +21,7 @@ public record NodeTimer(String text, double left, boolean isRunning) {
   private static final double MIN_COUNTED_NANOS = 1e9;
 
   /// @param clusterNanos the time shown; empty to leave out how far the timer has run
-  static NodeTimer of(
+  public static NodeTimer of(
       ClusterSnapshot now, NodeSnapshot node, boolean hasPeers, OptionalLong clusterNanos) {
     if (!node.isRunning() || !now.rule().hasAntiEntropy()) {
       return NONE;

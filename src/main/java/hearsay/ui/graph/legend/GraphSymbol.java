@@ -4,12 +4,14 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.Link;
+import hearsay.journal.landing.SlotComparison;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.ui.draw.Palette;
@@ -19,7 +21,6 @@ import hearsay.ui.graph.flight.BadgePainter;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.flight.MessagePainter;
-import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
@@ -62,10 +63,8 @@ public enum GraphSymbol {
   REPAIR,
   BAR,
   OLD,
-  UNCHANGED,
+  COMPARED,
   NEWS,
-  QUESTION,
-  CONTROL,
   REQUEST,
   REPLY,
   LOST,
@@ -90,7 +89,7 @@ public enum GraphSymbol {
         switch (rule.type()) {
           case PN ->
               rule.isOperationBased()
-                  ? Set.of(STATE, CHANGED, RESTARTED, DELIVERED, BUFFERED, OPERATION, CONTROL)
+                  ? Set.of(STATE, CHANGED, RESTARTED, DELIVERED, BUFFERED, OPERATION)
                   : Set.of(
                       STATE,
                       CHANGED,
@@ -100,11 +99,11 @@ public enum GraphSymbol {
                       DELTA,
                       REPAIR,
                       BAR,
-                      CONTROL,
+                      COMPARED,
                       REQUEST,
                       REPLY,
                       TREE);
-          case VERSIONED -> Set.of(DISCS, PAIR);
+          case VERSIONED -> Set.of(DISCS, PAIR, COMPARED);
           case CART ->
               rule.isCustom()
                   ? Set.of(ITEM, PRINTED, LETTER, WRONG, CART)
@@ -112,8 +111,7 @@ public enum GraphSymbol {
           case CUSTOM_COUNTER -> Set.of(PRINTED, LETTER, WRONG, WHOLE);
         };
     return own.contains(this)
-        || Set.of(OLD, UNCHANGED, NEWS, QUESTION, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED)
-            .contains(this);
+        || Set.of(OLD, NEWS, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED).contains(this);
   }
 
   public String meaning() {
@@ -123,7 +121,8 @@ public enum GraphSymbol {
   /// Draws a sample for the font size `em`, with `scale` physical pixels per logical pixel.
   public Node sample(double em, boolean isDark, double scale) {
     double width = Math.round(5 * em);
-    double height = Math.round((this == REPAIR ? 2.9 : this == CHANGED ? 2.5 : 1.9) * em);
+    double height =
+        Math.round((Set.of(DELTA, PAIR, REPAIR, REPLY, CHANGED).contains(this) ? 2.5 : 1.9) * em);
     var layer = new PixelLayer();
     layer.fit(width, height, scale);
     layer.drawBase(surface -> paint(surface, Palette.of(isDark), width, height, em));
@@ -150,6 +149,7 @@ public enum GraphSymbol {
             UNCONFIRMED,
             DELIVERED,
             BUFFERED,
+            COMPARED,
             SIDES,
             DISCS)
         .contains(this)) {
@@ -171,7 +171,7 @@ public enum GraphSymbol {
       case TIMESTAMP -> paintWord(surface, CartNames.time(9_250), middle, em, palette.ink());
       case DOT -> paintWord(surface, "n1·2", middle, em, palette.node(0));
       case DELIVERED -> paintWord(surface, "(1, 1, 0)", middle, em, palette.ink());
-      case BUFFERED -> dots.paintBuffered(surface, middle, 1);
+      case BUFFERED -> paintWord(surface, "m2 +1", middle, em, palette.node(0));
       case PRINTED -> paintWord(surface, "{…}", middle, em, palette.ink());
       case LETTER -> {
         surface.box(middle.x(), middle.y(), 0.7 * em, 0.85 * em, 0.3 * em, 0, palette.ink());
@@ -185,16 +185,14 @@ public enum GraphSymbol {
         surface.ring(middle.x(), middle.y(), 0.55 * em, 1.5, palette.link());
         surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
       }
-      case OPERATION, DELTA, PAIR, CART, WHOLE, REPAIR, BAR, OLD, REQUEST, REPLY -> {
-        var bounds = badges.bounds(content(), this != OLD, middle);
-        badges.paint(surface, content(), this != OLD, bounds);
-        badges.paintArrowhead(surface, this != OLD, bounds, segment);
+      case OPERATION, DELTA, PAIR, CART, WHOLE, REPAIR, BAR, REQUEST, REPLY -> {
+        var bounds = badges.bounds(content(), middle);
+        badges.paint(surface, content(), bounds);
+        badges.paintArrowhead(surface, bounds, segment);
       }
       case SIDES -> paintSides(surface, palette, middle, em);
-      case UNCHANGED -> dots.paintUnchanged(surface, middle, 1);
-      case NEWS -> dots.paint(surface, dot(segment, MessageShape.DELTA), Set.of(), DOT_AT);
-      case QUESTION -> dots.paint(surface, dot(segment, MessageShape.DIGEST), Set.of(), DOT_AT);
-      case CONTROL -> dots.paint(surface, dot(segment, MessageShape.CONTROL), Set.of(), DOT_AT);
+      case COMPARED -> paintWord(surface, "3 > 1", middle, em, palette.node(0));
+      case NEWS, OLD -> dots.paint(surface, dot(segment), DOT_AT);
       case LOST -> LossSign.paint(surface, palette, middle, dots.radius(), 0);
       case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> {}
     }
@@ -261,7 +259,7 @@ public enum GraphSymbol {
     }
     var cells =
         this == PAIR
-            ? List.of(new Cell("v4", "2", Cell.NEUTRAL, 1))
+            ? List.of(SlotComparison.cell(new VersionedCounter(4, 2)))
             : List.of(
                 new Cell("n1", "3", 0, 3), new Cell("n2", "1", 1, 1), new Cell("n3", "2", 2, 2));
     return new MessageContent(
@@ -269,21 +267,11 @@ public enum GraphSymbol {
         this == BAR ? MessageContent.Form.BAR : MessageContent.Form.GRID);
   }
 
-  private FlightTable dot(Segment segment, MessageShape kind) {
+  private FlightTable dot(Segment segment) {
     var frame = new FrameKey(0, 0, 0);
     return new FlightTable(
         List.of(
             new FlightTable.Dot(
-                LINK,
-                kind,
-                1,
-                this == NEWS,
-                false,
-                new Route(segment),
-                0,
-                100,
-                frame,
-                0,
-                MessageContent.NONE)));
+                LINK, 1, this == NEWS, false, new Route(segment), 0, 100, frame, 0, null)));
   }
 }

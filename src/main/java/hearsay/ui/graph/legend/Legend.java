@@ -71,11 +71,8 @@ public final class Legend extends Pane {
     if (cluster.trackedRequests() == null) {
       symbols.remove(Symbol.REPLY);
     }
-    if (cluster.broadcasts().filter(it -> it.order().hasBuffer()).isEmpty()) {
-      symbols.remove(Symbol.BUFFERED);
-    }
     if (!cluster.rule().hasAntiEntropy()) {
-      symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
+      symbols.remove(Symbol.REDUNDANT);
     }
     var legend = new Legend();
     if (cluster.rounds().isOn()) {
@@ -174,15 +171,12 @@ public final class Legend extends Pane {
     return switch (symbol) {
       case VERSION -> type == null ? null : version(type);
       case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
-      case BUFFERED -> type == null ? null : new Item("buffered", "");
+      case COMPARED -> type == null || !hasBadges ? null : compared(type);
       case BEHIND -> type == null ? null : new Item("behind", "");
       case CUT -> new Item("cut", "×");
       case LOST -> new Item("lost", "");
       case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
-      case DIGEST -> type == null ? null : new Item(hasDigests(type) ? "digest" : "pull", "");
       case REDUNDANT -> new Item("old", "");
-      case UNCHANGED -> hasBadges || type == null ? new Item("unchanged", "=") : null;
-      case STATE -> type != null && hasDigests(type) && !hasBadges ? new Item("state", "") : null;
     };
   }
 
@@ -191,8 +185,8 @@ public final class Legend extends Pane {
       case VERSION ->
           sample.has(Kind.DELIVERED) ? new Item("delivered", "count", "(1, 0, 0)") : null;
       case MESSAGE -> new Item("operation", "entry", "+1");
-      case BEHIND, BUFFERED, CUT, LOST, REPLY, DIGEST, REDUNDANT, UNCHANGED, STATE ->
-          item(symbol, DataType.PN, true);
+      case COMPARED -> null;
+      case BEHIND, CUT, LOST, REPLY, REDUNDANT -> item(symbol, DataType.PN, true);
     };
   }
 
@@ -204,11 +198,19 @@ public final class Legend extends Pane {
     };
   }
 
+  private static @Nullable Item compared(DataType type) {
+    return switch (type) {
+      case PN -> new Item("compared", "3 > 1");
+      case VERSIONED -> new Item("compared", "v3 > v1");
+      case CART, CUSTOM_COUNTER -> null;
+    };
+  }
+
   private static Item badge(DataType type) {
     return switch (type) {
       case PN -> new Item("entry", "n1 3");
       case CUSTOM_COUNTER -> new Item("whole", "pair", "3");
-      case VERSIONED -> new Item("pair", "v3 1");
+      case VERSIONED -> new Item("pair", "v3");
       case CART -> new Item("cart", "pair", CartNames.item(MILK));
     };
   }

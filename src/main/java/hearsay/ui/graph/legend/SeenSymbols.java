@@ -6,7 +6,6 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipCall.Progress;
-import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -26,14 +25,11 @@ public final class SeenSymbols {
     VERSION,
     BEHIND,
     MESSAGE,
-    BUFFERED,
+    COMPARED,
     CUT,
     LOST,
     REPLY,
-    DIGEST,
-    REDUNDANT,
-    UNCHANGED,
-    STATE
+    REDUNDANT
   }
 
   private final Map<Symbol, Long> firstPositions = new EnumMap<>(Symbol.class);
@@ -50,15 +46,9 @@ public final class SeenSymbols {
       symbols.add(Symbol.LOST); // a call on a cut link is marked, although it was never sent
     }
     if (!shown.crossLinks(now)) {
-      symbols.removeAll(Set.of(Symbol.DIGEST, Symbol.REDUNDANT, Symbol.UNCHANGED));
-    } else if (!shown.hasDigests() && !(shown.isAll() && hasDigest(now))) {
-      symbols.remove(Symbol.DIGEST);
+      symbols.remove(Symbol.REDUNDANT);
     }
     return symbols;
-  }
-
-  private static boolean hasDigest(ClusterSnapshot now) {
-    return now.flights().values().stream().anyMatch(it -> it.message().kind().opensExchange());
   }
 
   /// Returns the symbols that occur before a journal position. Except for quorum replies, the
@@ -96,23 +86,18 @@ public final class SeenSymbols {
 
   private static List<Symbol> symbols(JournalEvent event) {
     if (event instanceof JournalEvent.FrameSent sent) {
-      return switch (MessageShape.of(sent.message())) {
-        case DELTA -> List.of(Symbol.MESSAGE);
-        case STATE -> List.of(Symbol.MESSAGE, Symbol.STATE);
-        case DIGEST -> List.of(Symbol.DIGEST);
-        case REPLY -> sent.message().kind().isQuorum() ? List.of(Symbol.REPLY) : List.of();
-        case REQUEST, CONTROL -> List.of();
+      return switch (sent.message().kind()) {
+        case DELTA, PUSH, CART_PUSH, COUNTER_PUSH, OPERATION -> List.of(Symbol.MESSAGE);
+        case WRITE_ACK, READ_REPLY -> List.of(Symbol.REPLY);
+        default -> sent.message().kind().opensExchange() ? List.of(Symbol.REDUNDANT) : List.of();
       };
     }
     if (event instanceof JournalEvent.FrameDelivered frame) {
-      if (frame.reception() == Reception.BUFFERED) {
-        return List.of(Symbol.BUFFERED);
-      }
       if (frame.reception() == Reception.CHANGED) {
-        return List.of(Symbol.VERSION, Symbol.MESSAGE);
+        return List.of(Symbol.VERSION, Symbol.MESSAGE, Symbol.COMPARED);
       }
-      return frame.reception() == Reception.KNEW && MessageShape.of(frame).transfersState()
-          ? List.of(Symbol.REDUNDANT, Symbol.UNCHANGED)
+      return frame.reception() == Reception.KNEW && !frame.kind().isQuorum()
+          ? List.of(Symbol.REDUNDANT)
           : List.of();
     }
     if (event instanceof JournalEvent.OperationsApplied) {

@@ -40,7 +40,7 @@ final class ChipPainter {
     if (content.cells().isEmpty()) {
       return title;
     }
-    var badge = badges(Palette.of(false), content, em).bounds(content, true, new Point(0, 0));
+    var badge = new BadgePainter(Palette.of(false), em).bounds(content, new Point(0, 0));
     var width = Math.max(title.width(), badge.width() + 2 * PADDING * em);
     return new Box(0, 0, width, title.height() + badge.height() + PADDING * em);
   }
@@ -97,11 +97,6 @@ final class ChipPainter {
     title(surface, chip.count(), box, em, palette.ink());
   }
 
-  /// A badge with several cells reduces its font, which the back row could not read.
-  private static BadgePainter badges(Palette palette, MessageContent content, double em) {
-    return new BadgePainter(palette, content.cells().size() > 1 ? 1.15 * em : em);
-  }
-
   /// Ties a message that stands beside its link to that link.
   static void paintTether(Surface surface, Palette palette, Chip chip) {
     var center = chip.center();
@@ -135,7 +130,7 @@ final class ChipPainter {
       var inset = PADDING * em;
       var badge =
           new Box(box.x() + inset, top, box.width() - 2 * inset, box.bottom() - inset - top);
-      badges(palette, chip.shown(), em).paint(surface, chip.shown(), true, badge);
+      new BadgePainter(palette, em).paint(surface, chip.shown(), badge);
     }
   }
 

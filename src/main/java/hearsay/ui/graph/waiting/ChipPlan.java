@@ -81,10 +81,7 @@ final class ChipPlan {
     /// What follows the name of a message in its title, if messages are named.
     Optional<String> label(Message message, Replicas replicas) {
       return areNamed && !isContentHidden
-          ? Optional.of(
-              Chip.SEPARATOR
-                  + " "
-                  + MessageContent.named(message, replicas).cells().getFirst().figure())
+          ? Optional.of(Chip.SEPARATOR + " " + MessageContent.line(message, replicas))
           : Optional.empty();
     }
 

@@ -14,14 +14,16 @@ import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.pulse.Approach;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// The messages that wait for the user. Each travels to its place when it is sent, and into its
-/// receiver when it is delivered. JavaFX thread only.
+/// The messages that wait for the user. Each travels to its place when it is sent. JavaFX thread
+/// only.
 public final class WaitingLayer {
   private static final long TRAVEL_NANOS = 400_000_000;
 
@@ -135,8 +137,24 @@ public final class WaitingLayer {
   private Point center(Chip chip, long nanos) {
     var travel = arriving.get(chip.id());
     var link = chip.link();
-    var place = travel == null ? chip.center() : travel.at(link, nanos);
-    return isLeaving(chip) ? link.carry(place, link.end(), approach.get().progress()) : place;
+    return travel == null ? chip.center() : travel.at(link, nanos);
+  }
+
+  /// Returns the places of the messages that have been delivered, and are on their way into their
+  /// receivers. This layer no longer draws them.
+  public Map<InFlightMessage, Point> leaving() {
+    var leaving = new LinkedHashMap<InFlightMessage, Point>();
+    for (var chip : chips) {
+      Stream.concat(Stream.of(chip), chip.behind().stream())
+          .filter(this::isLeaving)
+          .forEach(it -> leaving.put(it.message(), it.center()));
+    }
+    return leaving;
+  }
+
+  /// How far the [#leaving] messages have come, from 0 to 1.
+  public double progress() {
+    return approach.get().progress();
   }
 
   private boolean isLeaving(Chip chip) {
@@ -160,13 +178,15 @@ public final class WaitingLayer {
     }
     for (var chip : chips) {
       chip.behind().stream()
-          .filter(this::isMoving)
+          .filter(later -> isMoving(later) && !isLeaving(later))
           .forEach(
               later -> ChipPainter.paint(surface, palette, later, center(later, nanos), false));
       var isSelected = chip.message().frame().equals(selected);
-      surface.named(
-          chip::description,
-          () -> ChipPainter.paint(surface, palette, chip, center(chip, nanos), isSelected));
+      if (!isLeaving(chip)) {
+        surface.named(
+            chip::description,
+            () -> ChipPainter.paint(surface, palette, chip, center(chip, nanos), isSelected));
+      }
     }
     for (var chip : chips) {
       if (!chip.behind().isEmpty()) {

@@ -13,11 +13,11 @@ import java.util.Set;
 /// so the views are kept at the moment before while it travels to its receiver. Then they all show
 /// the result in the same frame. No entry is skipped or reordered. Application thread only.
 public final class ArrivalPacer {
-  /// The time that a message takes to its receiver.
-  static final long TRAVEL_NANOS = 600_000_000;
+  /// The time that a message takes to its receiver, and to be compared there.
+  static final long TRAVEL_NANOS = 900_000_000;
 
   /// Once the views have been kept back for this long, further arrivals are shown at once.
-  static final long MAX_BACKLOG_NANOS = 1_200_000_000;
+  static final long MAX_BACKLOG_NANOS = 2 * TRAVEL_NANOS;
 
   /// The wall clock of the views stands while they are kept back, so that an arrival's animations
   /// start from their beginning. It then runs faster by this share until it has caught up.

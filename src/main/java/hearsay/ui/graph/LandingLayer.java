@@ -1,0 +1,119 @@
+package hearsay.ui.graph;
+
+import hearsay.journal.description.Description;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.landing.Forecast;
+import hearsay.journal.landing.Landing;
+import hearsay.journal.landing.Landing.Outcome;
+import hearsay.journal.landing.Landings;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.flight.FlightTable;
+import hearsay.ui.graph.flight.LandingMarks;
+import hearsay.ui.graph.flight.LandingStage;
+import hearsay.ui.graph.flight.Motion;
+import hearsay.ui.graph.flight.Token;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.waiting.WaitingLayer;
+import hearsay.ui.model.presentation.Concealed;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// The ends of the messages that land: the last part of each [Motion], and the marks that stay.
+/// JavaFX thread only.
+final class LandingLayer {
+  /// The part of the aftermath in which a card's total rolls.
+  private static final double ROLL = 0.3;
+
+  private List<Token> ended = List.of();
+
+  /// Returns whether a message has landed since the last call.
+  boolean update(ClusterSnapshot now, Landings landings, FlightTable.View view) {
+    var plan = view.plan();
+    var concealed = view.concealed();
+    var hasRoom = plan.boxes().size() <= LandingMarks.MAX_CARDS;
+    var isShown =
+        plan.metrics().size() != CardSize.DOT
+            && !concealed.contains(Concealed.STATE)
+            && !now.isTraced();
+    var shown =
+        landings.ended().stream()
+            .filter(it -> isShown && (hasRoom || landings.isTold(it.frame())))
+            // The arrows of a round show which calls were lost.
+            .filter(it -> it.outcome() != Outcome.LOST || !now.rounds().isOn())
+            .toList();
+    var before = ended.stream().map(Token::landing).toList();
+    var replicas = shown.isEmpty() ? null : Replicas.of(now);
+    ended = shown.stream().map(it -> view.token(it, Objects.requireNonNull(replicas))).toList();
+    return !before.containsAll(shown);
+  }
+
+  /// Whether the delivery or loss at a journal position leaves a mark.
+  boolean marks(long position) {
+    return ended.stream()
+        .anyMatch(it -> Objects.requireNonNull(it.landing().end()).position() == position);
+  }
+
+  LandingMarks marks(LandingStage stage, Collection<Box> taken) {
+    return new LandingMarks(stage, ended, taken);
+  }
+
+  /// Returns the time of a landing's [Motion].
+  private static double time(Landing landing, long wallNanos) {
+    long since = wallNanos - Objects.requireNonNull(landing.end()).wallMillis() * 1_000_000;
+    return 1 + Math.max(0, (double) since / Motion.AFTERMATH_NANOS);
+  }
+
+  void paintAftermath(Surface surface, LandingStage stage, long wallNanos) {
+    for (var token : ended) {
+      double time = time(token.landing(), wallNanos);
+      if (time < Motion.END && token.landing().outcome() != Outcome.LOST) {
+        stage.motion(token, null).ifPresent(it -> it.paint(surface, time));
+      }
+    }
+  }
+
+  /// Returns how far the totals of the cards that have just changed have rolled, from 0 to 1.
+  Map<String, Double> rolls(long wallNanos) {
+    var rolls = new HashMap<String, Double>();
+    for (var token : ended) {
+      double part = (time(token.landing(), wallNanos) - 1) / ROLL;
+      if (part < 1 && token.landing().delivery().filter(LandingLayer::changesValue).isPresent()) {
+        rolls.put(token.landing().link().to(), part);
+      }
+    }
+    return rolls;
+  }
+
+  private static boolean changesValue(FrameDelivered delivery) {
+    return !Description.value(delivery.before(), String::valueOf)
+        .equals(Description.value(delivery.after(), String::valueOf));
+  }
+
+  /// Paints the messages that have waited, on their way into their receivers.
+  static void paintLeaving(
+      Surface surface,
+      LandingStage stage,
+      WaitingLayer waiting,
+      ClusterSnapshot now,
+      FlightTable.View view) {
+    double time =
+        Math.min(Motion.OVERDUE, Motion.WAITED + (1 - Motion.WAITED) * waiting.progress());
+    waiting
+        .leaving()
+        .forEach(
+            (flight, place) ->
+                Forecast.of(flight, now)
+                    .map(
+                        it ->
+                            view.token(it, Replicas.of(now))
+                                .waitedAs(String.valueOf(flight.name())))
+                    .flatMap(it -> stage.motion(it, place))
+                    .ifPresent(it -> it.paint(surface, time)));
+  }
+}

@@ -1,0 +1,65 @@
+package hearsay.ui.graph;
+
+import hearsay.journal.landing.Landings;
+import hearsay.journal.verdict.Lag;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.inside.NodeTimer;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/// The timers of the nodes that are behind their side, and that only anti-entropy can repair.
+///
+/// @param left by node, the part of its ring that has not run out
+record TimerRings(Map<String, Double> left) {
+  static final TimerRings NONE = new TimerRings(Map.of());
+
+  /// A node does not wait while news is under way, or while it exchanges messages.
+  static TimerRings of(ShownMoment moment, Lag lag, Landings landings, CardPlan plan) {
+    var now = moment.snapshot();
+    // An opened card shows its timer anyway.
+    if (plan.metrics().size() == CardSize.DOT
+        || plan.metrics().isOpened()
+        || !now.runsAntiEntropy()
+        || !landings.moving().isEmpty()) {
+      return NONE;
+    }
+    var busy = new HashSet<String>();
+    now.flights().values().forEach(it -> busy.add(it.link().to()));
+    now.flights().values().forEach(it -> busy.add(it.link().from()));
+    var left = new HashMap<String, Double>();
+    for (var node : now.nodes().values()) {
+      var name = node.name();
+      if (node.isRunning()
+          && !busy.contains(name)
+          && lag.isBehind(name)
+          && lag.onSideOf(name).isBehind(name)) {
+        left.put(
+            name, NodeTimer.of(now, node, true, OptionalLong.of(moment.clusterNanos())).left());
+      }
+    }
+    return new TimerRings(left);
+  }
+
+  /// Draws each ring on the upper right corner of its card.
+  void paint(Surface surface, CardPlan plan, Palette palette) {
+    double radius = 0.85 * plan.metrics().em();
+    left.forEach(
+        (node, part) -> {
+          var card = plan.find(node);
+          if (card != null) {
+            double x = card.right() - radius / 4;
+            double y = card.y() + radius / 4;
+            surface.disc(x, y, radius, palette.surface());
+            surface.wedge(x, y, radius, 1 - part, 1, palette.behindEdge());
+            surface.disc(x, y, 0.5 * radius, palette.surface());
+            surface.ring(x, y, radius, 1.5, palette.behindEdge());
+          }
+        });
+  }
+}
