@@ -219,10 +219,11 @@ public final class GraphView extends Region {
     return links.frame();
   }
 
-  /// Whether the cards are moving, or will move in a moment if the user does nothing.
+  /// Whether the cards are moving or changing, or will move in a moment if the user does nothing.
   public boolean areCardsMoving() {
     return places.areMoving()
         || nodes.isReplaying()
+        || messages.isLanding()
         || (recovery.isLingering() && !pointer.isClickingOnCard());
   }
 
@@ -402,7 +403,7 @@ public final class GraphView extends Region {
     notes.place(free, textSize(), viewportPane.taken());
     messages.top().setClip(camera.clip(free));
     var slots = nodes.cards.slots(plan);
-    var bounds = camera.viewport().showsAll() ? free : camera.graphBounds();
+    var bounds = camera.viewport().showsAll() ? aboveNotes : camera.graphBounds();
     messages.plan(new LandingStage(plan, slots, bounds, palette()), isMotionReduced);
     messages.updateFlights(snapshot);
     links.plan(snapshot, plan);
@@ -511,7 +512,7 @@ public final class GraphView extends Region {
         TimerRings.of(now, nodes.lag(recovery.sides(), Concealed.PROGRESS), model.landings(), plan);
     messages.paint(
         now, new MessageLayer.Surroundings(links.frame(), highlights, taken, rings, isAnimated));
-    nodes.cards.roll(isAnimated ? messages.rolls(now) : Map.of());
+    nodes.cards.roll(messages.rolls());
     var isRunning = isAnimated && !now.snapshot().isPaused();
     if ((messages.pollLanded() && isAnimated) || (isRunning && messages.flights().hasBounce())) {
       model.onMotion();

@@ -4,7 +4,6 @@ import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.landing.Forecast;
-import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -23,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /// The ends of the messages that land: the last part of each [Motion], and the marks that stay.
 /// JavaFX thread only.
@@ -31,6 +31,7 @@ final class LandingLayer {
   private static final double ROLL = 0.3;
 
   private List<Token> ended = List.of();
+  private long wallNanos = Long.MAX_VALUE;
 
   /// Returns whether a message has landed since the last call.
   boolean update(ClusterSnapshot now, Landings landings, FlightTable.View view) {
@@ -49,7 +50,10 @@ final class LandingLayer {
             .toList();
     var before = ended.stream().map(Token::landing).toList();
     var replicas = shown.isEmpty() ? null : Replicas.of(now);
-    ended = shown.stream().map(it -> view.token(it, Objects.requireNonNull(replicas))).toList();
+    ended =
+        shown.stream()
+            .map(it -> view.token(it, Objects.requireNonNull(replicas)).among(landings))
+            .toList();
     return !before.containsAll(shown);
   }
 
@@ -63,30 +67,39 @@ final class LandingLayer {
     return new LandingMarks(stage, ended, taken);
   }
 
-  /// Returns the time of a landing's [Motion].
-  private static double time(Landing landing, long wallNanos) {
-    long since = wallNanos - Objects.requireNonNull(landing.end()).wallMillis() * 1_000_000;
+  /// @param wallNanos the time shown, or [Long#MAX_VALUE] to show everything at rest
+  void setTime(long wallNanos) {
+    this.wallNanos = wallNanos;
+  }
+
+  /// Returns the time of a token's [Motion].
+  private double time(Token token) {
+    long since = wallNanos - Objects.requireNonNull(token.landing().end()).wallMillis() * 1_000_000;
     return 1 + Math.max(0, (double) since / Motion.AFTERMATH_NANOS);
   }
 
-  void paintAftermath(Surface surface, LandingStage stage, long wallNanos) {
-    for (var token : ended) {
-      double time = time(token.landing(), wallNanos);
-      if (time < Motion.END && token.landing().outcome() != Outcome.LOST) {
-        stage.motion(token, null).ifPresent(it -> it.paint(surface, time));
-      }
-    }
+  private Stream<Token> moving() {
+    return ended.stream()
+        .filter(it -> time(it) < Motion.END && it.landing().outcome() != Outcome.LOST);
+  }
+
+  boolean isMoving() {
+    return moving().findAny().isPresent();
+  }
+
+  void paintAftermath(Surface surface, LandingStage stage) {
+    moving()
+        .forEach(
+            token -> stage.motion(token, null).ifPresent(it -> it.paint(surface, time(token))));
   }
 
   /// Returns how far the totals of the cards that have just changed have rolled, from 0 to 1.
-  Map<String, Double> rolls(long wallNanos) {
+  Map<String, Double> rolls() {
     var rolls = new HashMap<String, Double>();
-    for (var token : ended) {
-      double part = (time(token.landing(), wallNanos) - 1) / ROLL;
-      if (part < 1 && token.landing().delivery().filter(LandingLayer::changesValue).isPresent()) {
-        rolls.put(token.landing().link().to(), part);
-      }
-    }
+    moving()
+        .filter(it -> time(it) < 1 + ROLL)
+        .filter(it -> it.landing().delivery().filter(LandingLayer::changesValue).isPresent())
+        .forEach(it -> rolls.put(it.landing().link().to(), (time(it) - 1) / ROLL));
     return rolls;
   }
 

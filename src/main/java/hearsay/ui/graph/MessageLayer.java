@@ -160,13 +160,13 @@ final class MessageLayer {
     var taken = new ArrayList<>(around.taken());
     taken.addAll(around.links().marks().values());
     var marks = ends.marks(stage, taken);
+    // The wall clock stands while a message that has waited is on its way.
+    ends.setTime(around.isAnimated() && waiting.leaving().isEmpty() ? wallNanos : Long.MAX_VALUE);
     top.draw(
         surface -> {
           around.rings().paint(surface, stage.plan(), stage.palette());
+          ends.paintAftermath(surface, stage);
           marks.paint(surface);
-          if (around.isAnimated()) {
-            ends.paintAftermath(surface, stage, wallNanos);
-          }
           painter.paintTokens(surface, flights, clusterNanos);
           painter.paintRing(surface, flights, marked, clusterNanos);
           LandingLayer.paintLeaving(surface, stage, waiting, now.snapshot(), view);
@@ -195,8 +195,13 @@ final class MessageLayer {
   }
 
   /// Returns how far the total of each card that has just changed has rolled, from 0 to 1.
-  Map<String, Double> rolls(ShownMoment now) {
-    return ends.rolls(now.wallNanos());
+  Map<String, Double> rolls() {
+    return ends.rolls();
+  }
+
+  /// Whether a delivered message has not yet come to rest in the latest frame.
+  boolean isLanding() {
+    return !waiting.leaving().isEmpty() || ends.isMoving();
   }
 
   MessageHits hits(LinkFrame links, ShownMoment now) {

@@ -8,16 +8,13 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.ui.draw.TextSize;
-import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.MessageEffect;
-import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.layout.CardLayout;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.lesson.Lessons.View;
-import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.DetailLevel;
 import java.io.IOException;
@@ -59,31 +56,17 @@ class ShownWaysTest {
   @Test
   void aHuntMarksLossesOnlyOnceSomebodyHasCounted() {
     var lost =
-        List.of(
-            new MessageEffect(
-                MessageEffect.Kind.LOST,
-                new Link("n1", "n2"),
-                MessageShape.DIGEST,
-                1,
-                "",
-                0,
-                0,
-                0));
+        List.of(new MessageEffect(MessageEffect.Kind.LOST, new Link("n1", "n2"), 1, "", 0, 0, 0));
     var ways = shownWays();
-    assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL)))
-        .isEqualTo(lost);
+    assertThat(ways.visibleEffects(lost, now())).isEqualTo(lost);
 
     var hunt = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
     lab.model().lessons().start(hunt);
     lab.until(this::isAsking);
-    assertThat(ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL)))
-        .isEmpty();
+    assertThat(ways.visibleEffects(lost, now())).isEmpty();
 
     lab.model().operations().operate("n1", 1);
-    lab.until(
-        () ->
-            ways.visibleEffects(lost, FlightTable.of(now(), plan(), ShownMessages.ALL))
-                .equals(lost));
+    lab.until(() -> ways.visibleEffects(lost, now()).equals(lost));
   }
 
   @Test

@@ -130,6 +130,12 @@ public final class CardPane extends Pane {
       }
 
       @Override
+      public double ceiling(String node, double top) {
+        var card = cards.get(node);
+        return card == null ? top : top + card.ceiling();
+      }
+
+      @Override
       public double floor(String node) {
         var box = layout.box(node);
         var card = cards.get(node);

@@ -207,8 +207,12 @@ public final class NodeCard extends Region {
     return new Box(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());
   }
 
-  /// The distance from the top of the card to below its labels. For an opened card, that is where
-  /// its face ends.
+  /// The y of the top of the card's badge, or 0 without one.
+  double ceiling() {
+    return badge.isVisible() ? badge.getLayoutY() : 0;
+  }
+
+  /// The y below the card's labels. For an opened card, that is where its face ends.
   double floor() {
     if (metrics != null && metrics.isOpened()) {
       return metrics.faceHeight();

@@ -1,5 +1,7 @@
 package hearsay.ui.graph.flight;
 
+import static java.util.Objects.requireNonNull;
+
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -130,8 +132,12 @@ public final class FlightTable {
         }
       }
     }
-    // The token that arrives next is on top, because it is the one being compared.
-    drawn.sort(Comparator.comparingLong(Dot::dueNanos).thenComparingLong(Dot::position));
+    // A write covers the gossip that travels with it. Otherwise the next to arrive is on top.
+    drawn.sort(
+        Comparator.comparing(
+                (Dot it) -> !requireNonNull(it.token()).landing().message().kind().isQuorum())
+            .thenComparingLong(Dot::dueNanos)
+            .thenComparingLong(Dot::position));
     var dots = plain.size() + sample.omitted() > MAX_UNMERGED ? merged(plain) : plain;
     dots.sort(FlightTable::topFirst);
     drawn.addAll(dots);
@@ -162,7 +168,8 @@ public final class FlightTable {
         .ifPresent(wanted::add);
     if (!wanted.isEmpty()) {
       var replicas = Replicas.of(snapshot);
-      wanted.forEach(it -> tokens.computeIfAbsent(it.frame(), _ -> view.token(it, replicas)));
+      wanted.forEach(
+          it -> tokens.computeIfAbsent(it.frame(), _ -> view.token(it, replicas).among(landings)));
     }
     // What a message of an imported trace carries is not known.
     tokens.values().removeIf(it -> snapshot.isTraced());

@@ -96,9 +96,13 @@ public final class LandingMarks {
       row.removeLast();
     }
     double font =
-        Math.max(MIN_FONT, Math.floor(Math.min(1.2 * stage.em(), room / Math.max(1, ems(row)))));
-    double height = Math.rint(1.35 * font);
-    double y = stage.slots().floor(node) + 0.15 * font + height / 2;
+        Math.max(MIN_FONT, Math.floor(Math.min(1.05 * stage.em(), room / Math.max(1, ems(row)))));
+    double height = Math.rint(1.25 * font);
+    // Under the slots of an opened card stand its peers.
+    double y =
+        stage.plan().metrics().isOpened()
+            ? stage.slots().ceiling(node, stage.plan().box(node).y()) - 0.25 * font - height / 2
+            : stage.slots().floor(node) + height / 2;
     var wanted =
         row.stream().map(it -> Box.around(new Point(it.x, y), font * ems(List.of(it)), height));
     var boxes = stage.inRow(wanted.toList(), 2);
@@ -145,7 +149,9 @@ public final class LandingMarks {
     var argb = placed.remark.argb;
     double corner = 0.35 * placed.font;
     double x = Math.clamp(placed.remark.x, box.x() + corner, box.right() - corner);
-    surface.arrowhead(x, box.y() + 1, placed.remark.x - x, -0.5 * placed.font, corner, argb);
+    var isAbove = stage.plan().metrics().isOpened();
+    double y = isAbove ? box.bottom() - 1 : box.y() + 1;
+    surface.arrowhead(x, y, 0, (isAbove ? 0.35 : -0.35) * placed.font, corner, argb);
     BadgePainter.box(surface, box, corner, 0, stage.palette().surface());
     BadgePainter.box(surface, box, corner, 2, argb);
     var at = box.center();

@@ -17,6 +17,12 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
   /// The smallest font size of a message, in pixels.
   private static final double MIN_EM = 13;
 
+  /// The height of the area in the font size of messages, unless that is larger than the cards' by
+  /// more than the factor.
+  private static final double AREA_EMS = 24;
+
+  private static final double MAX_SCALE = 1.35;
+
   /// Returns the motion of a message, unless one of its nodes has no card.
   ///
   /// @param waitedAt where the message has waited on its link, or null if it comes from its sender
@@ -29,14 +35,17 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
     return Math.rint(Math.max(MIN_EM, GraphPainter.dotEm(plan.metrics())));
   }
 
+  /// Messages shrink less than the cards do, so that the back row can read them between islands.
   BadgePainter badges() {
-    return new BadgePainter(palette, 1.15 * em());
+    return new BadgePainter(palette, Math.clamp(area.height() / AREA_EMS, em(), MAX_SCALE * em()));
   }
 
-  /// Moves a box into the area.
+  /// Moves a box into the area, with room for a frame at its sides.
   Box inside(Box box) {
     var local = box.moved(-area.x(), -area.y());
-    return local.clampedTo(area.width(), area.height(), 2).moved(area.x(), area.y());
+    double x = local.clampedTo(area.width(), area.height(), 0.3 * em()).x();
+    double y = local.clampedTo(area.width(), area.height(), 0).y();
+    return new Box(area.x() + x, area.y() + y, box.width(), box.height());
   }
 
   /// Moves boxes sideways, keeping their order, so that they neither overlap nor leave the area.

@@ -33,6 +33,9 @@ public final class Motion {
   /// The real time from the arrival to [#END].
   public static final long AFTERMATH_NANOS = 900_000_000;
 
+  /// The latest time at which a message has left its sender's card.
+  private static final double LIFTED = 0.15;
+
   /// The message leaves its link only once a lossy link can no longer lose it.
   private static final double AT_CARD = 0.6;
 
@@ -42,8 +45,12 @@ public final class Motion {
   /// Until when a message that is not taken stays docked.
   private static final double REFUSED = 1.3;
 
-  /// The most comparisons that stand side by side. Further entries go straight to their slots.
-  private static final int MAX_PAIRS = 3;
+  /// The part of a hop for which a message takes room on its receiver's card.
+  static final double DOCKED_SHARE = 1 - DOCKED;
+
+  /// The most comparisons that stand side by side with their signs. More entries, and those of
+  /// several messages, each dock under their slot.
+  private static final int MAX_PAIRS = 2;
 
   private final Token token;
   private final LandingStage stage;
@@ -62,21 +69,23 @@ public final class Motion {
     travel = travel(waitedAt);
   }
 
-  /// The way of the message's centre up to [#AT_CARD], at an even speed.
+  /// The way of the message's centre up to [#AT_CARD].
   private List<Key> travel(@Nullable Point waitedAt) {
     double inset =
         Math.min(0.4, Math.min(body.width(), body.height()) / Math.max(1, route.length()));
     double last = 1 - inset;
     double first = waitedAt == null ? inset / 2 : Math.min(last, route.nearestFraction(waitedAt));
-    var points = new ArrayList<>(route.part(first, last).points());
-    points.addFirst(waitedAt != null ? waitedAt : slot(token.sender(), 0).center());
+    var way = route.part(first, last);
+    var start = waitedAt != null ? waitedAt : slot(token.sender(), 0).center();
     double begin = waitedAt == null ? 0 : WAITED;
-    double length = Math.max(1e-9, Route.through(points).length());
-    var keys = new ArrayList<Key>();
+    double lift = start.distance(way.start());
+    double onLink = begin + Math.min(LIFTED, (AT_CARD - begin) * lift / (lift + way.length() + 1));
+    var keys = new ArrayList<>(List.of(new Key(begin, start, 1), new Key(onLink, way.start(), 1)));
     double passed = 0;
-    for (int i = 0; i < points.size(); i++) {
-      passed += i == 0 ? 0 : points.get(i).distance(points.get(i - 1));
-      keys.add(new Key(begin + (AT_CARD - begin) * passed / length, points.get(i), 1));
+    for (var leg : way.legs()) {
+      passed += leg.length();
+      double part = way.length() == 0 ? 1 : passed / way.length();
+      keys.add(new Key(onLink + (AT_CARD - onLink) * part, leg.end(), 1));
     }
     return keys;
   }
@@ -179,8 +188,9 @@ public final class Motion {
 
   /// Places each pair so that the receiver's number stands on its slot, if there is room.
   private List<Box> pairs() {
+    int count = token.comparisons().size();
     var wanted =
-        IntStream.range(0, Math.min(MAX_PAIRS, token.comparisons().size()))
+        IntStream.range(0, token.isCrowded() || count > MAX_PAIRS ? 0 : count)
             .mapToObj(
                 i -> {
                   var tile = tile(i);
@@ -220,15 +230,17 @@ public final class Motion {
                 badges.paintPlate(
                     surface, sign, isTie, Box.around(at, pair.width(), pair.height())),
             List.of(
-                new Key(AT_CARD, center, 0),
+                new Key(DOCKED - 0.02, center, 0),
                 new Key(DOCKED, center, 1),
                 new Key(until, center, 1),
-                new Key(until + 0.05, center, 0)));
+                new Key(until + 0.02, center, 0)));
     var keys =
         new ArrayList<>(
             List.of(
-                new Key(AT_CARD, slot, 0), new Key(DOCKED, place, 1), new Key(until, place, 1)));
-    var below = new Point(slot.x(), stage.slots().floor(token.receiver()) + tile.height());
+                new Key(DOCKED - 0.04, slot, 1),
+                new Key(DOCKED, place, 1),
+                new Key(until, place, 1)));
+    var below = new Point(slot.x(), stage.slots().floor(token.receiver()) + tile.height() / 2);
     keys.addAll(
         isTaken(comparison)
             ? List.of(
@@ -255,15 +267,15 @@ public final class Motion {
     if (keys.getFirst().time() == 0) {
       keys.set(0, new Key(0, slot(token.sender(), index).center(), 1));
     }
-    var slot = slot(token.receiver(), index).center();
+    var own = slot(token.receiver(), index);
+    var slot = own.center();
+    var under = new Point(slot.x(), own.bottom() + place.height() / 2);
     var dock =
-        pair == null ? slot : new Point(pair.x() + tile(index).width() / 2, pair.center().y());
-    keys.addAll(
-        List.of(new Key(pair == null ? DECIDED : DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
-    keys.addAll(
-        isTaken(comparison)
-            ? List.of(new Key(1, slot, 1), new Key(1.2, slot, 0))
-            : bounce(dock, REFUSED));
+        pair == null
+            ? stage.inside(Box.around(under, place.width(), place.height())).center()
+            : new Point(pair.x() + tile(index).width() / 2, pair.center().y());
+    keys.addAll(List.of(new Key(DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
+    keys.addAll(isTaken(comparison) ? List.of(new Key(1, slot, 1)) : bounce(dock, REFUSED));
     return new Sprite(tile(comparison.offered(), true, place), keys);
   }
 

@@ -15,6 +15,11 @@ public interface Slots {
   /// Returns the y below which the marks of a card stand.
   double floor(String node);
 
+  /// Returns the y above which the marks of an opened card stand, given the top of the card.
+  default double ceiling(String node, double top) {
+    return top;
+  }
+
   /// Returns slots that are the whole cards.
   static Slots ofCards(CardPlan plan) {
     return new Slots() {

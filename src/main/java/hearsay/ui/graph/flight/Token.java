@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
@@ -7,11 +8,15 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.LandingWords;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.landing.SlotComparison;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.presentation.Concealed;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// What is drawn of a [Landing], in any layout.
 ///
@@ -20,6 +25,7 @@ import java.util.Set;
 /// @param words what came of a message without comparisons; empty until it has ended
 /// @param replaced the updates that fall out of the receiver's card, such as "+1"; may be empty
 /// @param hasSigns whether the results of the comparisons may be shown
+/// @param isCrowded whether other messages dock at other slots of the card at the same time
 public record Token(
     Landing landing,
     String title,
@@ -27,7 +33,8 @@ public record Token(
     List<SlotComparison> comparisons,
     String words,
     String replaced,
-    boolean hasSigns) {
+    boolean hasSigns,
+    boolean isCrowded) {
   /// The most entries that a badge lists between small cards, where links are short.
   private static final int MAX_SMALL_CELLS = 3;
 
@@ -40,7 +47,7 @@ public record Token(
       Set<Concealed> concealed) {
     if (concealed.contains(Concealed.STATE)) {
       var words = landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "";
-      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", false);
+      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", false, false);
     }
     var message = landing.message();
     var isQuorum = message.kind().isQuorum();
@@ -68,7 +75,8 @@ public record Token(
         comparisons,
         hasWords || landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "",
         isReplacing ? NodeNames.signed(landing.replaced()) : "",
-        landing.end() != null || !concealed.contains(Concealed.CONCLUSIONS));
+        landing.end() != null || !concealed.contains(Concealed.CONCLUSIONS),
+        false);
   }
 
   private static String text(Cell cell) {
@@ -78,7 +86,25 @@ public record Token(
   /// Returns this token under the name by which it has waited for the user.
   public Token waitedAs(String name) {
     var both = (name + " " + title).strip();
-    return new Token(landing, both, content, comparisons, words, replaced, hasSigns);
+    return new Token(landing, both, content, comparisons, words, replaced, hasSigns, isCrowded);
+  }
+
+  /// Returns this token as it is drawn together with the other messages of a moment.
+  public Token among(Landings others) {
+    var own = landing.flight();
+    double reach = Motion.DOCKED_SHARE * (own.dueNanos() - own.sentAtNanos());
+    var isShared =
+        Stream.concat(others.moving().stream(), others.ended().stream())
+            .filter(it -> it.link().to().equals(receiver()) && it.outcome() != Outcome.LOST)
+            .filter(it -> !own.waits() && Math.abs(it.flight().dueNanos() - own.dueNanos()) < reach)
+            .anyMatch(it -> !slots(it).equals(slots(landing)));
+    return new Token(landing, title, content, comparisons, words, replaced, hasSigns, isShared);
+  }
+
+  private static Set<ActorId> slots(Landing landing) {
+    var slots = new HashSet<ActorId>();
+    PnOperations.carried(landing.message()).forEach((replica, _) -> slots.add(replica));
+    return slots;
   }
 
   String sender() {

@@ -45,7 +45,7 @@ public final class SeenSymbols {
     if (now.rounds().calls().values().stream().anyMatch(it -> it.call() == Progress.LOST)) {
       symbols.add(Symbol.LOST); // a call on a cut link is marked, although it was never sent
     }
-    if (!shown.crossLinks(now)) {
+    if (!shown.crossLinks(now) || (now.isManual() && !shown.hasDigests())) {
       symbols.remove(Symbol.REDUNDANT);
     }
     return symbols;

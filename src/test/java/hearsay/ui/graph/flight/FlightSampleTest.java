@@ -22,7 +22,10 @@ class FlightSampleTest {
   void upToAThousandFramesAllAreDrawn() {
     tellAll(16);
 
-    assertThat(FlightSample.of(world.snapshot(), ShownMessages.ALL, false).redundant())
+    assertThat(
+            FlightSample.of(
+                    world.snapshot(), Flights.landing(world.snapshot()), ShownMessages.ALL, false)
+                .redundant())
         .hasSize(16 * 59);
   }
 
@@ -31,8 +34,10 @@ class FlightSampleTest {
     world.click("n1");
     tellAll(60);
 
-    var sample = FlightSample.of(world.snapshot(), ShownMessages.ALL, false);
-    var table = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    var sample =
+        FlightSample.of(
+            world.snapshot(), Flights.landing(world.snapshot()), ShownMessages.ALL, false);
+    var table = Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
 
     assertThat(sample.informative()).hasSize(59);
     assertThat(sample.redundant())
@@ -44,7 +49,10 @@ class FlightSampleTest {
   void aSwarmOfNewsIsShownFromAllOverAndItsDotsStayWhileOthersSetOut() {
     world.names.forEach(world::click);
     tellAll(60);
-    var before = FlightSample.of(world.snapshot(), ShownMessages.ALL, false).informative();
+    var before =
+        FlightSample.of(
+                world.snapshot(), Flights.landing(world.snapshot()), ShownMessages.ALL, false)
+            .informative();
 
     tellAll(3);
 
@@ -52,7 +60,10 @@ class FlightSampleTest {
         .hasSizeBetween(FlightSample.MAX_INFORMATIVE / 2, FlightSample.MAX_INFORMATIVE);
     assertThat(before.stream().map(InFlightMessage::link).map(link -> link.to()).distinct())
         .hasSizeGreaterThan(50);
-    assertThat(FlightSample.of(world.snapshot(), ShownMessages.ALL, false).informative())
+    assertThat(
+            FlightSample.of(
+                    world.snapshot(), Flights.landing(world.snapshot()), ShownMessages.ALL, false)
+                .informative())
         .containsAll(before);
   }
 
@@ -63,6 +74,10 @@ class FlightSampleTest {
       few.send("n1", "n2", GraphWorld.HOP_NANOS);
     }
 
-    assertThat(FlightSample.of(few.snapshot(), ShownMessages.ALL, false).omitted()).isZero();
+    assertThat(
+            FlightSample.of(
+                    few.snapshot(), Flights.landing(few.snapshot()), ShownMessages.ALL, false)
+                .omitted())
+        .isZero();
   }
 }

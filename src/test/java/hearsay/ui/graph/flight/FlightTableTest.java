@@ -19,7 +19,7 @@ class FlightTableTest {
   void dotIsWhereItsFrameIsByClusterTime() {
     world.send("n1", "n2", GraphWorld.HOP_NANOS);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    var flights = Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
 
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
     var half = flights.fraction(0, GraphWorld.HOP_NANOS / 2);
@@ -34,9 +34,9 @@ class FlightTableTest {
     var rate = world.snapshot().clockRate();
     world.send("n1", "n2", (long) (FlightTable.SHORTEST_SHOWN_NANOS * rate) - 1);
 
-    assertThat(FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL).size()).isZero();
+    assertThat(Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL).size()).isZero();
     assertThat(
-            FlightTable.inSlowMotion(world.snapshot(), world.plan(), ShownMessages.ALL, List.of())
+            Flights.inSlowMotion(world.snapshot(), world.plan(), ShownMessages.ALL, List.of())
                 .size())
         .isOne();
   }
@@ -45,7 +45,7 @@ class FlightTableTest {
   void upToThreeHundredFramesAreDotsOfTheirOwn() {
     sendMany(FlightTable.MAX_UNMERGED);
 
-    assertThat(FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL).size())
+    assertThat(Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL).size())
         .isEqualTo(FlightTable.MAX_UNMERGED);
   }
 
@@ -53,7 +53,7 @@ class FlightTableTest {
   void moreFramesMergeByLinkAndNoneIsForgotten() {
     sendMany(FlightTable.MAX_UNMERGED + 1);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    var flights = Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
 
     assertThat(flights.size()).isEqualTo(2);
     assertThat(flights.count(0) + flights.count(1)).isEqualTo(FlightTable.MAX_UNMERGED + 1);
@@ -67,7 +67,7 @@ class FlightTableTest {
     world.nowNanos = GraphWorld.HOP_NANOS / 2;
     sendMany(FlightTable.MAX_UNMERGED);
 
-    var flights = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    var flights = Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
 
     var forward = flights.link(0).from().equals("n1") ? 0 : 1;
     assertThat(flights.fraction(forward, world.nowNanos)).isCloseTo(0.5, Offset.offset(1e-6));
@@ -76,7 +76,7 @@ class FlightTableTest {
   @Test
   void dotIsHitNearWhereItIsAndWhereItJustWas() {
     var frame = world.send("n1", "n2", GraphWorld.HOP_NANOS);
-    var flights = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    var flights = Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
 
     var half = GraphWorld.HOP_NANOS / 2;
@@ -92,7 +92,7 @@ class FlightTableTest {
   void dotThatTeachesNothingDoesNotHideTheNewsThatPassesIt() {
     var news = world.click("n1").send("n1", "n2", GraphWorld.HOP_NANOS);
     var stale = world.send("n2", "n1", GraphWorld.HOP_NANOS);
-    var flights = FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    var flights = Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
     var passing = GraphWorld.HOP_NANOS * 52 / 100;
     var onStale = flights.pointAt(1, passing);
 
@@ -119,7 +119,7 @@ class FlightTableTest {
     var then = story.snapshot();
     var arrival = story.deliver(frame).entries().getLast();
 
-    var flights = FlightTable.inSlowMotion(then, world.plan(), ShownMessages.ALL, List.of(arrival));
+    var flights = Flights.inSlowMotion(then, world.plan(), ShownMessages.ALL, List.of(arrival));
 
     assertThat(flights.fraction(0, (then.atNanos() + arrival.atNanos()) / 2)).isEqualTo(0.5);
   }

@@ -50,7 +50,7 @@ class HaloTest {
   private static int pixelAboveCard(MessageEffect halo, boolean isStill, long nanos) {
     var surface = new PixelSurface(300, 100, 1);
     var dots = new MessagePainter(PALETTE, 16, isStill);
-    new EffectPainter(PALETTE, dots, PLAN.metrics(), isStill)
+    new EffectPainter(PALETTE, dots.radius(), PLAN.metrics(), isStill)
         .paint(surface, halo.isOver(nanos) ? List.of() : List.of(halo), PLAN, nanos);
     return surface.pixels()[18 * 300 + 60];
   }

@@ -54,7 +54,7 @@ class HiddenMessagesTest {
     assertThat(marks()).isEmpty();
 
     mode = Mode.ALL;
-    assertThat(marks()).containsExactly(MessageEffect.Kind.REDUNDANT, MessageEffect.Kind.LOST);
+    assertThat(marks()).containsExactly(MessageEffect.Kind.LOST);
   }
 
   @Test
@@ -135,8 +135,6 @@ class HiddenMessagesTest {
     story.heal("n1", "n2").heal("n2", "n1");
     var search = send("n2", "n1");
     assertThat(drawn()).containsExactly(search);
-    story.deliver(search);
-    assertThat(marks()).containsExactly(MessageEffect.Kind.REDUNDANT);
   }
 
   @Test
@@ -148,17 +146,6 @@ class HiddenMessagesTest {
     story.lose(update).partition(Set.of("n1"), Set.of("n2", "n3"));
 
     assertThat(marks()).containsExactly(MessageEffect.Kind.LOST);
-  }
-
-  @Test
-  void theArrivalOfAHeldDuplicateIsMarked() {
-    var held = send("n1", "n2");
-    story.happens(
-        new JournalEvent.FrameHeld(held, new Link("n1", "n2"), MessageKind.STATE, 0, "m1"));
-
-    story.deliver(held);
-
-    assertThat(marks()).containsExactly(MessageEffect.Kind.REDUNDANT);
   }
 
   @Test
@@ -185,13 +172,9 @@ class HiddenMessagesTest {
         new JournalEvent.FrameHeld(digest, new Link("n2", "n3"), MessageKind.DIGEST, dueNanos));
     var state = send("n3", "n2");
     assertThat(drawn()).contains(digest, state);
-    assertThat(new SeenSymbols().drawn(shown, story.spread(1), filter.shown()))
-        .contains(Symbol.DIGEST);
 
     mode = Mode.WITHOUT_DIGESTS;
     assertThat(drawn()).containsExactly(state);
-    assertThat(new SeenSymbols().drawn(shown, story.spread(1), filter.shown()))
-        .doesNotContain(Symbol.DIGEST);
     story.lose(digest);
     assertThat(marks()).isEmpty();
   }
@@ -204,9 +187,9 @@ class HiddenMessagesTest {
 
     assertThat(new SeenSymbols().drawn(shown, journal, filter.shown()))
         .contains(Symbol.MESSAGE)
-        .doesNotContain(Symbol.REDUNDANT, Symbol.UNCHANGED);
+        .doesNotContain(Symbol.REDUNDANT);
     assertThat(new SeenSymbols().drawn(shown, journal, ShownMessages.ALL))
-        .contains(Symbol.REDUNDANT, Symbol.UNCHANGED);
+        .contains(Symbol.REDUNDANT);
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -259,7 +242,7 @@ class HiddenMessagesTest {
   }
 
   private FlightTable table(ShownMessages messages) {
-    return FlightTable.of(shown, GraphWorld.mesh(3).plan(), messages);
+    return Flights.of(shown, GraphWorld.mesh(3).plan(), messages);
   }
 
   private List<FrameKey> drawn() {

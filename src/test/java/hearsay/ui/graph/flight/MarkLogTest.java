@@ -39,8 +39,7 @@ class MarkLogTest {
   void frameEndsAsItWasReceived() {
     assertThat(kindsAfter(Reception.CHANGED, 1_000_000_000))
         .containsExactly(MessageEffect.Kind.APPLIED);
-    assertThat(kindsAfter(Reception.KNEW, 1_000_000_000))
-        .containsExactly(MessageEffect.Kind.REDUNDANT);
+    assertThat(kindsAfter(Reception.KNEW, 1_000_000_000)).isEmpty();
     assertThat(kindsAfter(Reception.REFUSED, 1_000_000_000))
         .containsExactly(MessageEffect.Kind.REJECTED);
   }

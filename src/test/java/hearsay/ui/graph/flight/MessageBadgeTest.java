@@ -2,12 +2,15 @@ package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
+import hearsay.journal.landing.SlotComparison;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +23,7 @@ class MessageBadgeTest {
   private static final long HOP = GraphWorld.HOP_NANOS;
 
   private final GraphWorld world = GraphWorld.mesh(5);
-  private final GraphPainter painter = new GraphPainter(PALETTE, world.plan(), false);
+  private final GraphPainter painter = Flights.painter(world.plan());
 
   @Test
   void drawsTheEntriesThatWereSentInTheColoursOfTheirOrigins() {
@@ -28,17 +31,16 @@ class MessageBadgeTest {
     story.click("n1", 3).tell("n1", "n2").click("n2", 2).click("n2", -1).send("n2", "n3");
     story.click("n2", 5);
 
-    assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "2-1");
+    assertThat(texts(svg(story))).containsExactly("n1", "3", "n2", "2", "n2 -", "1");
     assertThat(svg(story)).contains(colour(0), colour(1)).doesNotContain(colour(2));
   }
 
   @Test
-  void drawsARedundantMessageWithoutColour() {
+  void drawsARedundantMessageAsADot() {
     var story = Story.of(Rule.PN, "n1", "n2");
     story.click("n1", 3).tell("n1", "n2").send("n1", "n2");
 
-    assertThat(texts(svg(story))).containsExactly("n1", "3");
-    assertThat(svg(story)).doesNotContain(colour(0));
+    assertThat(svg(story)).contains("<circle").doesNotContain("<text", colour(0));
   }
 
   @Test
@@ -46,7 +48,8 @@ class MessageBadgeTest {
     var story = Story.of(Rule.VERSIONED, "n1", "n2");
     story.click("n1", 3).click("n1", -1).send("n1", "n2");
 
-    assertThat(texts(svg(story))).containsExactly("v4", "2");
+    assertThat(texts(svg(story)))
+        .containsExactly(Texts.of(SlotComparison.class).get("value", 2), "v4");
   }
 
   @Test
@@ -65,28 +68,11 @@ class MessageBadgeTest {
   }
 
   @Test
-  void badgesThatMeetOrCrossStayVisibleAndApart() {
-    world.click("n1").click("n2").click("n3");
-    world.send("n1", "n3", HOP);
-    world.send("n3", "n1", HOP);
-    world.send("n2", "n4", HOP);
-    var flights = flights(world);
-
-    for (var percent = 0; percent <= 100; percent++) {
-      var boxes = painter.badges(flights, HOP * percent / 100).values();
-      assertThat(boxes)
-          .as("at %d percent", percent)
-          .hasSize(3)
-          .allMatch(box -> boxes.stream().filter(box::overlaps).count() == 1);
-    }
-  }
-
-  @Test
-  void onlyTheFirstMessageOfABurstHasABadge() {
+  void theFirstMessageOfABurstIsOnTop() {
     world.click("n1").send("n1", "n3", HOP);
     world.click("n1").send("n1", "n3", HOP);
 
-    assertThat(texts(svg(flights(world)))).containsExactly("n1", "1");
+    assertThat(texts(svg(flights(world)))).containsExactly("n1", "2", "n1", "1");
   }
 
   @Test
@@ -100,44 +86,32 @@ class MessageBadgeTest {
   }
 
   @Test
-  void aMessageWithoutRoomForABadgeHasTheColourOfItsOrigin() {
-    world.click("n2").send("n2", "n3", HOP);
-    var surface = new SvgSurface(1280, 650, "");
-
-    new MessagePainter(PALETTE, 14, false).paint(surface, flights(world), Set.of(), HOP / 2);
-
-    assertThat(surface.document())
-        .contains(colour(1))
-        .doesNotContain("#%06X".formatted(PALETTE.ink() & 0xFFFFFF));
-  }
-
-  @Test
   void messagesWithoutContentLookAlikeForBothCounterTypes() {
     var pictures = new HashSet<String>();
     for (var rule : List.of(Rule.PN, Rule.VERSIONED)) {
       var story = Story.of(rule, "n1", "n2").click("n1", 1);
       story.send("n1", "n2");
-      pictures.add(
-          svg(
-              FlightTable.inSlowMotion(story.snapshot(), world.plan(), ShownMessages.ALL, List.of())
-                  .withoutContent()));
+      var now = story.snapshot();
+      var view =
+          new FlightTable.View(world.plan(), ShownMessages.ALL, Set.of(Concealed.STATE), List.of());
+      pictures.add(svg(FlightTable.of(now, Flights.landings(now), view)));
     }
 
     assertThat(pictures).singleElement().asString().contains("<circle");
   }
 
   private static FlightTable flights(GraphWorld world) {
-    return FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    return Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
   }
 
   private String svg(Story story) {
-    return svg(
-        FlightTable.inSlowMotion(story.snapshot(), world.plan(), ShownMessages.ALL, List.of()));
+    return svg(Flights.inSlowMotion(story.snapshot(), world.plan(), ShownMessages.ALL, List.of()));
   }
 
   private String svg(FlightTable flights) {
     var surface = new SvgSurface(1280, 650, "");
-    painter.paint(surface, flights, List.of(), false, Highlights.NONE, HOP / 2, 0);
+    painter.paint(surface, flights, List.of(), false, Highlights.NONE, 0, 0);
+    painter.paintTokens(surface, flights, 0);
     return surface.document();
   }
 

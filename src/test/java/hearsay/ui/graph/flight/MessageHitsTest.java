@@ -3,7 +3,6 @@ package hearsay.ui.graph.flight;
 import static hearsay.ui.graph.GraphWorld.HOP_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Box;
@@ -52,11 +51,12 @@ class MessageHitsTest {
     var moving = hitsAt(HOP_NANOS / 2);
     var snapshot = world.snapshot();
     var past = new ShownMoment(snapshot, snapshot, List.of(), true, false, HOP_NANOS / 2, 0);
+    var token = moving.painter().badges(moving.flights(), HOP_NANOS / 2).get(0).center();
     var still = new MessageHits(moving.flights(), moving.links(), moving.painter(), past);
 
-    assertThat(still.pickedAt(link.at(0.5))).contains(frame);
+    assertThat(still.pickedAt(token)).contains(frame);
     assertThat(still.pickedAt(link.at(0.05))).isEmpty();
-    assertThat(moving.pickedAt(link.at(0.5))).isEmpty();
+    assertThat(moving.pickedAt(token)).isEmpty();
   }
 
   @Test
@@ -75,20 +75,20 @@ class MessageHitsTest {
         new LinkRouter()
             .route(new CardPlan(world.plan().metrics(), cards), world.snapshot(), stage);
 
-    var flights = FlightTable.of(world.snapshot(), plan, ShownMessages.ALL);
-    var badges = new GraphPainter(Palette.of(false), plan, false).badges(flights, HOP_NANOS / 2);
+    var flights = Flights.of(world.snapshot(), plan, ShownMessages.ALL);
+    var badges = Flights.painter(plan).badges(flights, HOP_NANOS / 3);
 
-    var place = flights.pointAt(0, HOP_NANOS / 2);
+    var place = badges.get(0).center();
     assertThat(place.y()).isLessThan(200);
-    assertThat(badges.values()).singleElement().matches(badge -> badge.contains(place));
+    assertThat(flights.route(0).distance(place)).isLessThan(1);
   }
 
   private MessageHits hitsAt(long clusterNanos) {
     var snapshot = world.snapshot();
     return new MessageHits(
-        FlightTable.of(snapshot, world.plan(), ShownMessages.ALL),
+        Flights.of(snapshot, world.plan(), ShownMessages.ALL),
         DrawnLinks.of(snapshot, world.plan(), LinkFrames.Emphasis.NONE),
-        new GraphPainter(Palette.of(false), world.plan(), false),
+        Flights.painter(world.plan()),
         new ShownMoment(snapshot, snapshot, List.of(), false, true, clusterNanos, 0));
   }
 }

@@ -10,7 +10,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Journal;
 import hearsay.journal.description.Replicas;
-import hearsay.ui.draw.Palette;
+import hearsay.journal.event.FrameKey;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Point;
@@ -19,7 +19,8 @@ import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -39,16 +40,18 @@ class NamedMessagesTest {
   }
 
   @Test
-  void onlyNewsAndTheExchangeBeingToldAreNamed() {
-    var told = world.send("n2", "n3", HOP_NANOS);
+  void aMessageThatLandsOrIsPickedHasItsName() {
+    var picked = world.send("n2", "n3", HOP_NANOS);
     world.send("n3", "n2", HOP_NANOS);
     var news = world.click("n1").send("n1", "n2", HOP_NANOS);
 
-    var flights = table().named(world.snapshot(), Set.of(told));
+    var flights = named(picked);
 
     assertThat(flights.size()).isEqualTo(3);
-    assertThat(IntStream.range(0, 3).filter(flights::isNamed).mapToObj(flights::frame))
-        .containsExactlyInAnyOrder(told, news);
+    assertThat(IntStream.range(0, 3).mapToObj(flights::token).filter(Objects::nonNull))
+        .allMatch(it -> it.title().equals(MessageContent.name(it.landing().message().kind())))
+        .map(it -> it.landing().frame())
+        .containsExactlyInAnyOrder(picked, news);
   }
 
   @Test
@@ -72,9 +75,10 @@ class NamedMessagesTest {
   @Test
   void aClickPicksAMovingNameButNotTheRestOfItsLink() {
     var frame = world.click("n1").send("n1", "n2", HOP_NANOS);
-    var hits = hits(table().named(world.snapshot(), Set.of()), true);
+    var hits = hits(named(frame), true);
 
-    assertThat(hits.pickedAt(hits.flights().route(0).at(0.5))).contains(frame);
+    assertThat(hits.pickedAt(hits.painter().badges(hits.flights(), HOP_NANOS / 2).get(0).center()))
+        .contains(frame);
     assertThat(hits.pickedAt(hits.flights().route(0).at(0.02))).isEmpty();
   }
 
@@ -89,11 +93,16 @@ class NamedMessagesTest {
   }
 
   private String name(Message message) {
-    return MessageContent.named(message, Replicas.of(world.snapshot())).cells().getFirst().figure();
+    return MessageContent.line(message, Replicas.of(world.snapshot()));
+  }
+
+  private FlightTable named(FrameKey picked) {
+    var shown = new ShownMessages(true, Map.of(), picked, true, true);
+    return Flights.of(world.snapshot(), world.plan(), shown);
   }
 
   private FlightTable table() {
-    return FlightTable.of(world.snapshot(), world.plan(), ShownMessages.ALL);
+    return Flights.of(world.snapshot(), world.plan(), ShownMessages.ALL);
   }
 
   private MessageHits hits(FlightTable flights, boolean isLive) {
@@ -101,7 +110,7 @@ class NamedMessagesTest {
     return new MessageHits(
         flights,
         DrawnLinks.of(now, world.plan(), LinkFrames.Emphasis.NONE),
-        new GraphPainter(Palette.of(false), world.plan(), false),
+        Flights.painter(world.plan()),
         new ShownMoment(now, now, List.of(), false, isLive, HOP_NANOS / 2, 0));
   }
 }

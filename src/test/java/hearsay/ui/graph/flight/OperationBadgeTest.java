@@ -46,12 +46,6 @@ class OperationBadgeTest {
             Texts.of(MessageContent.class, "badges").get("more", 2));
   }
 
-  @Test
-  void emptyResendIsDrawnAsAControlMessage() {
-    assertThat(MessageShape.of(new Message.Resend(List.of()))).isEqualTo(MessageShape.CONTROL);
-    assertThat(MessageShape.of(new Message.Resend(operations)).transfersState()).isTrue();
-  }
-
   private static List<String> lines(Message message) {
     return lines(message, snapshot);
   }

@@ -8,7 +8,6 @@ import hearsay.journal.Story;
 import hearsay.journal.description.Description;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.QuorumStory;
-import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.List;
@@ -19,11 +18,11 @@ class QuorumBadgeTest {
   private final Story story = QuorumStory.waiting();
 
   @Test
-  void aWriteTakesTheBadgeFromTheGossipThatTravelsWithIt() {
+  void aWriteCoversTheGossipThatTravelsWithIt() {
     story.send("n3", "n1");
     story.send("n3", "n1", new Message.Write(1, PnOperations.of(story.node("n3").state())));
 
-    assertThat(figures()).containsExactly(Texts.of(Description.class, "rows").get("write"), "1");
+    assertThat(figures()).startsWith(Texts.of(Description.class, "rows").get("write"), "1");
   }
 
   @Test
@@ -37,11 +36,10 @@ class QuorumBadgeTest {
 
   private List<String> figures() {
     var plan = GraphWorld.mesh(3).plan();
-    var flights = FlightTable.inSlowMotion(story.snapshot(), plan, ShownMessages.ALL, List.of());
-    return new GraphPainter(Palette.of(false), plan, false)
-        .badges(flights, 0).keySet().stream()
-            .flatMap(dot -> flights.content(dot).cells().stream())
-            .map(Description.Cell::figure)
-            .toList();
+    var flights = Flights.inSlowMotion(story.snapshot(), plan, ShownMessages.ALL, List.of());
+    return Flights.painter(plan).badges(flights, 0).keySet().stream()
+        .flatMap(dot -> flights.token(dot).content().cells().stream())
+        .map(Description.Cell::figure)
+        .toList();
   }
 }

@@ -16,14 +16,12 @@ import org.junit.jupiter.api.Test;
 class RefusalEffectTest {
   @Test
   void olderVersionIsQuietButAConflictIsLabelled() {
-    assertThat(effect(Detail.of("version.old", 0, 3)))
-        .returns(MessageEffect.Kind.REDUNDANT, MessageEffect::kind)
-        .returns("", MessageEffect::text);
+    assertThat(effects(Detail.of("version.old", 0, 3))).isEmpty();
     var conflict = Detail.of("version.same", 3);
-    assertThat(effect(conflict).text()).isEqualTo(conflict.text());
+    assertThat(effects(conflict).getFirst().text()).isEqualTo(conflict.text());
   }
 
-  private static MessageEffect effect(Detail reason) {
+  private static List<MessageEffect> effects(Detail reason) {
     var world = GraphWorld.mesh(2).click("n1");
     var frame = world.send("n1", "n2", 1);
     var state = world.snapshot().node("n2").orElseThrow().state();
@@ -32,6 +30,6 @@ class RefusalEffectTest {
             frame, new Link("n1", "n2"), MessageKind.PUSH, Reception.REFUSED, reason, state, state);
     var effects = new MessageEffects();
     effects.add(world.snapshot(), List.of(new JournalEntry(0, 0, 0, refusal)));
-    return effects.visible(0, 0, ShownMessages.ALL).getFirst();
+    return effects.visible(0, 0, ShownMessages.ALL);
   }
 }

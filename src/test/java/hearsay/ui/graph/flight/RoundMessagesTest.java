@@ -2,8 +2,8 @@ package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.FrameKey;
 import hearsay.run.PlayedStory;
 import hearsay.ui.graph.RoundLayout;
 import hearsay.ui.model.pulse.MessageFilter;
@@ -15,18 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoundMessagesTest {
   @ParameterizedTest
-  @CsvSource({
-    "PN, pull, request",
-    "VERSIONED, pull, request",
-    "PN, push-pull, request",
-    "PN, push stop after 1, feedback"
-  })
-  void everyMessageIsDrawnWithABadgeEvenAfterConvergence(Rule rule, String mode, String word)
-      throws Exception {
+  @CsvSource({"PN, pull", "VERSIONED, pull", "PN, push-pull", "PN, push stop after 1"})
+  void everyCallIsDrawnAndOnlyNewsHasAToken(Rule rule, String mode) throws Exception {
     var journal = PlayedStory.of(rule, "nodes 2; gossip " + mode + "; n1+1; round; round");
     var plan = RoundLayout.plan(journal.latest());
     var filter = new MessageFilter(() -> journal);
-    var figures = new HashSet<String>();
+    var tokens = new HashSet<FrameKey>();
 
     for (long position = journal.begin(); position < journal.end(); position++) {
       var now = journal.snapshotAt(position);
@@ -34,15 +28,15 @@ class RoundMessagesTest {
           new ShownMoment(now, now, List.of(), true, false, 0, 0),
           MessageFilter.Mode.CATCHING_UP,
           null);
-      var table = FlightTable.inSlowMotion(now, plan, filter.shown(), List.of());
+      var table = Flights.inSlowMotion(now, plan, filter.shown(), List.of());
 
       assertThat(table.size()).isEqualTo(now.flights().size());
       for (int dot = 0; dot < table.size(); dot++) {
-        assertThat(table.content(dot).cells()).hasSize(1);
-        figures.add(table.content(dot).cells().getFirst().figure());
+        if (table.token(dot) != null) {
+          tokens.add(table.frame(dot));
+        }
       }
     }
-    assertThat(figures)
-        .containsExactlyInAnyOrder("1", Texts.of(MessageContent.class, "rounds").get(word));
+    assertThat(tokens).hasSize(1);
   }
 }

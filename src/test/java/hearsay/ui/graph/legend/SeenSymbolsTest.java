@@ -24,10 +24,10 @@ class SeenSymbolsTest {
 
     assertThat(seen.before(lost, journal)).contains(Symbol.LOST).doesNotContain(Symbol.REPLY);
     assertThat(seen.before(repeated, journal))
-        .contains(Symbol.REDUNDANT, Symbol.UNCHANGED)
+        .contains(Symbol.REDUNDANT)
         .doesNotContain(Symbol.LOST);
     assertThat(seen.before(spread, journal))
-        .containsExactly(Symbol.VERSION, Symbol.MESSAGE, Symbol.STATE);
+        .containsExactly(Symbol.VERSION, Symbol.MESSAGE, Symbol.COMPARED);
     assertThat(seen.before(updated, journal)).containsExactly(Symbol.VERSION);
     assertThat(seen.before(idle, journal)).isEmpty();
   }

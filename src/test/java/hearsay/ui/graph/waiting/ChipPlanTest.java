@@ -12,7 +12,7 @@ import hearsay.run.StoryRecorder;
 import hearsay.story.Story;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.Stages;
-import hearsay.ui.graph.flight.FlightTable;
+import hearsay.ui.graph.flight.Flights;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.ClusterLayout;
@@ -89,7 +89,7 @@ class ChipPlanTest {
       assertThat(chips).hasSize(nodes - 1);
       assertThat(chips).as("%s", stage).allMatch(chip -> chip.shown().equals(chip.content()));
       assertThat(
-              FlightTable.inSlowMotion(journal.latest(), room.cards(), ShownMessages.ALL, List.of())
+              Flights.inSlowMotion(journal.latest(), room.cards(), ShownMessages.ALL, List.of())
                   .size())
           .isZero();
     }

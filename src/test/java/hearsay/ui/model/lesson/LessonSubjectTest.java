@@ -90,9 +90,10 @@ class LessonSubjectTest {
       var now = window.lessons.cluster();
       var journal = window.model.cluster().journal();
 
-      assertThat(new SeenSymbols().drawn(now, journal, ShownMessages.ALL)).contains(Symbol.DIGEST);
+      assertThat(new SeenSymbols().drawn(now, journal, ShownMessages.ALL))
+          .contains(Symbol.REDUNDANT);
       assertThat(new SeenSymbols().drawn(now, journal, window.model.shownMessages()))
-          .doesNotContain(Symbol.DIGEST);
+          .doesNotContain(Symbol.REDUNDANT);
     }
   }
 
