@@ -33,7 +33,7 @@ public final class LandingMarks {
   /// @param x the middle of the slot to which it points
   private record Remark(String text, int argb, double x) {}
 
-  private record Placed(Remark remark, Box box, double font) {}
+  private record Placed(Remark remark, Box box, double font, boolean isAbove) {}
 
   private record Loss(Token token, Box box) {}
 
@@ -98,16 +98,21 @@ public final class LandingMarks {
     double font =
         Math.max(MIN_FONT, Math.floor(Math.min(1.05 * stage.em(), room / Math.max(1, ems(row)))));
     double height = Math.rint(1.25 * font);
-    // Under the slots of an opened card stand its peers.
-    double y =
+    var card = stage.plan().box(node);
+    double floor = stage.slots().floor(node);
+    // Under the slots of an opened card stand its peers, and a card's label may leave no room.
+    var isAbove =
         stage.plan().metrics().isOpened()
-            ? stage.slots().ceiling(node, stage.plan().box(node).y()) - 0.25 * font - height / 2
-            : stage.slots().floor(node) + height / 2;
+            || (floor > card.bottom() + 1 && floor + height > stage.area().bottom());
+    double y =
+        isAbove
+            ? stage.slots().ceiling(node, card.y()) - 0.25 * font - height / 2
+            : floor + height / 2;
     var wanted =
         row.stream().map(it -> Box.around(new Point(it.x, y), font * ems(List.of(it)), height));
     var boxes = stage.inRow(wanted.toList(), 2);
     for (int i = 0; i < row.size(); i++) {
-      remarks.add(new Placed(row.get(i), boxes.get(i).snapped(), font));
+      remarks.add(new Placed(row.get(i), boxes.get(i).snapped(), font, isAbove));
     }
   }
 
@@ -149,7 +154,7 @@ public final class LandingMarks {
     var argb = placed.remark.argb;
     double corner = 0.35 * placed.font;
     double x = Math.clamp(placed.remark.x, box.x() + corner, box.right() - corner);
-    var isAbove = stage.plan().metrics().isOpened();
+    var isAbove = placed.isAbove;
     double y = isAbove ? box.bottom() - 1 : box.y() + 1;
     surface.arrowhead(x, y, 0, (isAbove ? 0.35 : -0.35) * placed.font, corner, argb);
     BadgePainter.box(surface, box, corner, 0, stage.palette().surface());

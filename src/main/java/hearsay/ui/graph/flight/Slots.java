@@ -15,7 +15,7 @@ public interface Slots {
   /// Returns the y below which the marks of a card stand.
   double floor(String node);
 
-  /// Returns the y above which the marks of an opened card stand, given the top of the card.
+  /// Returns the y above which the marks of a card stand if they cannot below it, given its top.
   default double ceiling(String node, double top) {
     return top;
   }

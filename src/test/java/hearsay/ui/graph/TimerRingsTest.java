@@ -1,0 +1,50 @@
+package hearsay.ui.graph;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.engine.crdt.Rule;
+import hearsay.journal.Story;
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.landing.LandingFinder;
+import hearsay.journal.verdict.Lag;
+import hearsay.ui.model.pulse.ShownMoment;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+class TimerRingsTest {
+  private static final long INTERVAL_NANOS = 8_000_000_000L;
+
+  private final Story story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
+
+  @Test
+  void aNodeThatIsBehindCountsDownOnceNothingIsComing() {
+    var update = story.send("n1", "n3");
+    assertThat(rings(0)).isEmpty();
+
+    story.lose(update);
+    story.happens(
+        new JournalEvent.RoundStarted(
+            "n3", List.of(), story.snapshot().atNanos() + INTERVAL_NANOS));
+
+    assertThat(rings(0)).isEqualTo(Map.of("n3", 1.0));
+    assertThat(rings(INTERVAL_NANOS * 3 / 4)).isEqualTo(Map.of("n3", 0.25));
+  }
+
+  @Test
+  void aNodeThatIsCutOffHasNothingToWaitFor() {
+    story.partition(Set.of("n1", "n2"), Set.of("n3"));
+
+    assertThat(rings(0)).isEmpty();
+  }
+
+  private Map<String, Double> rings(long laterNanos) {
+    var now = story.snapshot();
+    long nanos = now.atNanos() + laterNanos;
+    var moment = new ShownMoment(now, now, List.of(), true, true, nanos, 0);
+    var landings = new LandingFinder().at(story.spread(1), now, nanos, false);
+    return TimerRings.of(moment, Lag.of(now).withSides(), landings, GraphWorld.mesh(3).plan())
+        .left();
+  }
+}
