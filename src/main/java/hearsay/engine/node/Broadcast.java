@@ -6,9 +6,10 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
 import hearsay.engine.protocol.Message;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Best-effort push of deltas to reachable peers. [BroadcastTree] selects the recipients and
@@ -88,14 +89,24 @@ final class Broadcast {
         peer, actors.stream().filter(actor -> tree.prune(actor, peer)).toList(), false);
   }
 
-  void graft(List<ActorId> actors, Peer peer) {
-    publishTreeChange(
-        peer, actors.stream().filter(actor -> tree.graft(actor, peer)).toList(), true);
+  /// Starts pushing the replicas' updates to the peer, and returns those for which that is new.
+  List<ActorId> graft(List<ActorId> actors, Peer peer) {
+    var linked = actors.stream().filter(actor -> tree.graft(actor, peer)).toList();
+    publishTreeChange(peer, linked, true);
+    return linked;
+  }
+
+  /// Grants a peer's graft, like [#graft]. A parent that asks its own child has lost its source, so
+  /// this node looks for another. In a ring, that reverses the links behind a cut.
+  List<ActorId> onGraft(List<ActorId> actors, Peer peer) {
+    var linked = graft(actors, peer);
+    findParents(actors.stream().filter(actor -> tree.orphan(actor, peer)).toList(), peer);
+    return linked;
   }
 
   /// Asks the peer to push the given replicas' updates to this node.
   void sendGraft(List<ActorId> actors, Peer peer) {
-    actors.forEach(actor -> tree.cancelPrune(actor, peer));
+    actors.forEach(actor -> tree.onGraftSent(actor, peer));
     outbox.send(peer.address(), new Message.Graft(actors));
   }
 
@@ -108,22 +119,36 @@ final class Broadcast {
     publishTreeChange(peer, tree.leave(peer), false);
   }
 
-  /// Replaces an unresponsive parent in the broadcast trees, so that updates bypass a cut link
-  /// before the next anti-entropy round. To avoid cycles, a child is never chosen as the parent.
-  void peerSilent(Peer silent) {
-    var orphans = tree.orphan(silent);
-    int asked = orphans.isEmpty() ? 0 : PeerTable.MAX_PEERS;
-    var members = view.members();
-    for (var other : peers.sample(asked, peer -> peer.isActive() && members.contains(peer))) {
-      var byIsChild =
-          orphans.stream()
-              .collect(Collectors.partitioningBy(actor -> tree.eager(actor).contains(other)));
-      var actors = byIsChild.getOrDefault(false, List.of());
-      if (!actors.isEmpty()) {
-        sendGraft(actors, other);
-      }
-      orphans = byIsChild.getOrDefault(true, List.of());
+  /// Replaces the peer wherever it is this node's parent, so that updates bypass a cut link or a
+  /// crashed node before the next anti-entropy round.
+  void replaceParent(Peer lost) {
+    findParents(tree.orphan(lost), lost);
+  }
+
+  /// Sends one graft for each tree, to a member of the view. A child gets its updates from this
+  /// node, so it is asked only if there is nobody else.
+  private void findParents(List<ActorId> orphans, Peer lost) {
+    if (orphans.isEmpty()) {
+      return;
     }
+    var members = view.members();
+    var candidates =
+        peers.sample(
+            PeerTable.MAX_PEERS, peer -> peer != lost && peer.isActive() && members.contains(peer));
+    if (candidates.isEmpty()) {
+      return;
+    }
+    var byParent = new LinkedHashMap<Peer, List<ActorId>>();
+    for (var actor : orphans) {
+      var children = tree.eager(actor);
+      var parent =
+          candidates.stream()
+              .filter(peer -> !children.contains(peer))
+              .findFirst()
+              .orElse(candidates.getFirst());
+      byParent.computeIfAbsent(parent, _ -> new ArrayList<>()).add(actor);
+    }
+    byParent.forEach((parent, actors) -> sendGraft(actors, parent));
   }
 
   private void publishTreeChange(Peer peer, List<ActorId> actors, boolean isEager) {

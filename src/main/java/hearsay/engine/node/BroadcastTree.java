@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// every peer in the [PeerView], or to `fanout` peers in a large cluster. All trees start with the
 /// same peers, so they share connections and messages. A node that receives an update twice prunes
 /// the slower link. When anti-entropy finds a missed update, a link is added to the tree (a graft).
-/// Replicas converge even if a tree is disconnected.
+/// A node also grafts when it loses its parent. Replicas converge even if a tree is disconnected.
 ///
 /// During a burst of new replica IDs ([NewActorBurstDetector]), trees start with `fanout` links and
 /// no link is pruned. During such a burst, flooding would mostly send duplicates, and pruning would
@@ -103,7 +103,10 @@ public final class BroadcastTree {
   /// peer that was just sent a prune message cannot become the parent, because it will stop
   /// pushing.
   void onFirstDelivery(ActorId actor, Peer peer, long nowNanos) {
-    var branch = branch(actor);
+    adopt(branch(actor), peer, nowNanos);
+  }
+
+  private void adopt(int branch, Peer peer, long nowNanos) {
     if (nowNanos - pruneSentNanos[branch] >= PRUNE_GRACE_NANOS) {
       prunesInFlight[branch] = 0;
     }
@@ -114,11 +117,11 @@ public final class BroadcastTree {
 
   /// Records a duplicate update and returns whether to send the peer a prune message. The link from
   /// this node's parent is never pruned, because that would disconnect the broadcast tree. A tree
-  /// has no parent yet if an anti-entropy message arrived before the first delta.
+  /// has no parent after a graft, or if an anti-entropy message arrived before the first delta.
   boolean onDuplicate(ActorId actor, Peer peer, long nowNanos) {
     var branch = branch(actor);
     if (parents.get(branch) == null) {
-      parents.set(branch, peer);
+      adopt(branch, peer, nowNanos);
     }
     if (parents.get(branch) == peer || burst.isActive(nowNanos)) {
       return false;
@@ -150,8 +153,10 @@ public final class BroadcastTree {
     return index < 0 ? 0 : 1L << index;
   }
 
-  void cancelPrune(ActorId actor, Peer peer) {
+  /// Gives up the tree's parent, so that the peer's answer to the graft is not pruned.
+  void onGraftSent(ActorId actor, Peer peer) {
     var branch = branch(actor);
+    parents.set(branch, null);
     prunesInFlight[branch] &= ~bitOf(peer);
   }
 
@@ -195,9 +200,20 @@ public final class BroadcastTree {
 
   /// Clears the parent of each tree whose parent is `peer`, and returns those trees' replica IDs.
   List<ActorId> orphan(Peer peer) {
-    var orphaned = actorsWhere(branch -> parents.get(branch) == peer);
-    orphaned.forEach(actor -> parents.set(branch(actor), null));
-    return orphaned;
+    return actorsWhere(branch -> orphan(branch, peer));
+  }
+
+  /// Clears the parent of the replica's tree if it is `peer`, and returns whether it was.
+  boolean orphan(ActorId actor, Peer peer) {
+    return orphan(branch(actor), peer);
+  }
+
+  private boolean orphan(int branch, Peer peer) {
+    boolean isParent = parents.get(branch) == peer;
+    if (isParent) {
+      parents.set(branch, null);
+    }
+    return isParent;
   }
 
   private List<ActorId> actorsWhere(IntPredicate holds) {

@@ -103,6 +103,10 @@ public sealed interface Event {
   /// address.
   record ConnectionLost(PeerAddress peer) implements Event {}
 
+  /// A connection on which the peer was sending has ended. The peer may be down or cut off, or may
+  /// only have closed an idle connection, so this is no reason to suspect it.
+  record IncomingEnded(PeerAddress peer) implements Event {}
+
   /// A link was healed, or it reconnected after a failure. This event triggers anti-entropy and
   /// restores pruned broadcast links, so do not send it when an idle connection reopens.
   record LinkOpened(PeerAddress peer) implements Event {}

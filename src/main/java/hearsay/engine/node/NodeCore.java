@@ -100,6 +100,7 @@ public final class NodeCore {
     return event instanceof Event.Tick
         || event instanceof Event.LinkOpened
         || event instanceof Event.ConnectionLost
+        || event instanceof Event.IncomingEnded
         || event instanceof Event.PeerUnreachable;
   }
 
@@ -137,6 +138,12 @@ public final class NodeCore {
         var peer = peers.find(address);
         if (peer != null && !peer.isKnown()) {
           onUnreachable(peer, Detail.of("peer.ended"), nowNanos);
+        }
+      }
+      case Event.IncomingEnded(var address) -> {
+        var peer = peers.find(address);
+        if (peer != null) {
+          replication.incomingEnded(peer);
         }
       }
       case Event.LinkOpened opened -> {

@@ -115,7 +115,7 @@ final class PnReplication implements Replication {
       }
       case Message.Graft(var actors) -> {
         if (from.isReachable && (from.isKnown() || from.wasReached || view.contains(from))) {
-          broadcast.graft(state.known(actors), from);
+          onGraft(state.known(actors), from);
         }
         yield ReceiveResult.UNCHANGED;
       }
@@ -166,7 +166,12 @@ final class PnReplication implements Replication {
   @Override
   public void peerSilent(Peer peer) {
     throttle.remove(peer);
-    broadcast.peerSilent(peer);
+    broadcast.replaceParent(peer);
+  }
+
+  @Override
+  public void incomingEnded(Peer peer) {
+    broadcast.replaceParent(peer);
   }
 
   @Override
@@ -185,6 +190,15 @@ final class PnReplication implements Replication {
   @Override
   public long nextWakeNanos() {
     return broadcast.nextDueNanos();
+  }
+
+  /// Links the peer into the trees, and sends it the entries that it may have missed meanwhile. A
+  /// self-announced peer gets none, because its address may be spoofed.
+  private void onGraft(List<ActorId> actors, Peer from) {
+    var linked = broadcast.onGraft(actors, from);
+    if (!linked.isEmpty() && from.isKnown() && throttle.hasChangedSinceExchange(from)) {
+      outbox.send(from.address(), new Message.Delta(state.only(linked)));
+    }
   }
 
   private ReceiveResult onDigest(StateDigest theirs, Peer from, long nowNanos) {

@@ -70,6 +70,9 @@ sealed interface Replication
   /// Called when a peer stops being active.
   default void peerSilent(Peer peer) {}
 
+  /// Called when a connection on which the peer was sending has ended.
+  default void incomingEnded(Peer peer) {}
+
   /// Called when a peer is removed, after `peerUnreachable` and `peerSilent`.
   default void peerForgotten(Peer peer) {}
 

@@ -527,6 +527,11 @@ public final class NodeRunner implements AutoCloseable {
       offer(new Event.ConnectionLost(peer));
     }
 
+    @Override
+    public void incomingEnded(PeerAddress peer) {
+      offer(new Event.IncomingEnded(peer));
+    }
+
     private void offer(Event event) {
       mailbox.offer(new MailboxItem.Notice(event));
       loop.run();

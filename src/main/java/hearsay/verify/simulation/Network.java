@@ -139,7 +139,7 @@ final class Network {
     channel.faults = faults;
     channel.effectiveFaults = withHop(faults);
     if (faults.isSevered()) {
-      close(channel, Detail.of("cut"));
+      breakOff(from, to, Detail.of("cut"));
       loseAll(channel, Detail.of("cut"));
     }
     recorder.add(() -> new JournalEvent.LinkFaultsChanged(channel.link, faults));
@@ -152,7 +152,7 @@ final class Network {
   void down(Machine machine) {
     for (var other : machines) {
       if (other != machine) {
-        close(channel(machine, other.number()), Detail.of("down"));
+        breakOff(machine, other, Detail.of("down"));
         var towards = channel(other, machine.number());
         loseAll(towards, Detail.of("down"));
         if (towards.connection != 0) {
@@ -160,6 +160,15 @@ final class Network {
           notifyLater(other, new Event.ConnectionLost(machine.address()));
         }
       }
+    }
+  }
+
+  /// Closes a connection, and tells its receiver.
+  private void breakOff(Machine from, Machine to, Detail reason) {
+    var channel = channel(from, to.number());
+    if (channel.connection != 0) {
+      close(channel, reason);
+      notifyLater(to, new Event.IncomingEnded(from.address()));
     }
   }
 

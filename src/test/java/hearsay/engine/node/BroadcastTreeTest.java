@@ -141,7 +141,7 @@ class BroadcastTreeTest {
     tree.onFirstDelivery(actor(1), peer(2), 0);
     tree.onDuplicate(actor(1), peer(3), 0);
 
-    tree.cancelPrune(actor(1), peer(3));
+    tree.onGraftSent(actor(1), peer(3));
     tree.onFirstDelivery(actor(1), peer(3), 1);
 
     assertThat(tree.onDuplicate(actor(1), peer(2), 1)).isTrue();

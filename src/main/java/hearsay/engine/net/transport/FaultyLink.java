@@ -27,6 +27,10 @@ final class FaultyLink {
   /// that the user creates. The delay keeps the two frames visibly apart.
   private static final long COPY_DELAY_DIVISOR = 4;
 
+  /// The base latency is divided by this value to get the time that a node takes to notice the end
+  /// of a connection. Meanwhile, the other links of a partition are cut.
+  private static final long END_DELAY_DIVISOR = 4;
+
   private final PeerAddress peer;
   private final HeldFrames frames;
   private final long seed;
@@ -36,6 +40,7 @@ final class FaultyLink {
   private final ArrayDeque<Arrived> arrived = new ArrayDeque<>();
 
   private @Nullable Thread deliveringThread;
+  private Clock.@Nullable Timer endTimer;
   private LinkFaults faults = LinkFaults.NONE;
   private long arrivals;
   private long lastDueNanos = Long.MIN_VALUE;
@@ -51,6 +56,19 @@ final class FaultyLink {
   void arrived(FrameId id, Frame frame) {
     decide(id, frame);
     deliverDue();
+  }
+
+  /// Tells the node that a connection has ended, but not before the frames that it carried.
+  synchronized void connectionEnded() {
+    if (endTimer != null) {
+      endTimer.cancel();
+    }
+    long sinceNanos = frames.clock().nowNanos();
+    if (!held.isEmpty()) {
+      sinceNanos = Math.max(sinceNanos, lastDueNanos);
+    }
+    long atNanos = sinceNanos + frames.hopNanos() / END_DELAY_DIVISOR;
+    endTimer = frames.clock().at(atNanos, () -> frames.receiver().incomingEnded(peer));
   }
 
   private synchronized void decide(FrameId id, Frame frame) {

@@ -295,5 +295,10 @@ public final class FaultyTransport implements Transport {
     public void connectionLost(PeerAddress peer) {
       node.connectionLost(peer);
     }
+
+    @Override
+    public void incomingEnded(PeerAddress peer) {
+      link(peer).ifPresent(FaultyLink::connectionEnded);
+    }
   }
 }

@@ -149,6 +149,10 @@ final class IncomingConnection implements SelectorLoop.Handler {
     }
     var cut = closeReason;
     listener.observer().incomingEnded(number, from, frames, cut == null ? reason : cut);
+    var sender = from;
+    if (sender != null) {
+      listener.receiver().incomingEnded(sender);
+    }
   }
 
   @Override

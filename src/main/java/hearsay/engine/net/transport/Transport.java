@@ -85,5 +85,8 @@ public interface Transport extends AutoCloseable {
     /// Called when the peer or the network closes an outgoing connection. The next message opens a
     /// new connection, which may reach a different node at the same address.
     default void connectionLost(PeerAddress peer) {}
+
+    /// Called after the last frame of a connection on which the peer has sent, whoever closed it.
+    default void incomingEnded(PeerAddress peer) {}
   }
 }

@@ -79,6 +79,9 @@ final class MemoryConnection {
       network.transmit(
           () -> {
             to.observer.incomingEnded(number, knownSender(), framesRead, reason);
+            if (framesRead > 0) {
+              to.receiver().incomingEnded(from.address());
+            }
             from.link(to.address()).onClosedByPeer(this, seenByPeer(isReset));
           });
     }
