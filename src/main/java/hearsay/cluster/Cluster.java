@@ -11,6 +11,7 @@ import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.member.NodeRecovery;
 import hearsay.cluster.member.ResumePoint;
+import hearsay.cluster.member.Startups;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.observe.RequestJournaler;
 import hearsay.cluster.settings.Capabilities;
@@ -339,6 +340,10 @@ public final class Cluster implements Engine {
   /// Whether the nodes are idle and every moving message has crossed its socket. It does not block.
   public boolean awaitsOnlyDelays() {
     return new Quiescence(members, journal).awaitsOnlyDelays();
+  }
+
+  public Startups startups() {
+    return members.startups();
   }
 
   public TimeControl time() {

@@ -206,6 +206,7 @@ final class MembershipChanges {
       if (discovery.exists()) {
         announceReplicas(members.names());
       } else {
+        added.forEach(node -> members.startups().linked(node.address()));
         rewire(members.names());
       }
       added.forEach(node -> members.get(node.name()).start());
@@ -216,6 +217,7 @@ final class MembershipChanges {
   void admit(List<String> newcomers) {
     if (!newcomers.isEmpty()) {
       newcomers.forEach(name -> members.setNewcomer(name, false));
+      newcomers.forEach(name -> members.startups().linked(members.get(name).address()));
       rewire(members.names());
     }
   }
@@ -253,10 +255,15 @@ final class MembershipChanges {
     discovery.crash(member.name()); // the node may have failed since the last clean-up
     links.prepare(prepared);
     members.journalStart(prepared);
-    members.add(prepared, links.neighbourAddresses(member.name()));
+    members.add(prepared, List.of());
     announceReplicas(members.names());
+    long replayNanos = members.replayNanos(prepared);
+    if (replayNanos > 0) {
+      members.startups().replay(member.address(), replayNanos, () -> links.link(member));
+    } else {
+      links.link(member);
+    }
     member.start();
-    links.announceLinks(member.name());
     if (!members.newcomers().contains(member.name())) {
       discovery.join(member);
     }

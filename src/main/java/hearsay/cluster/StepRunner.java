@@ -44,6 +44,9 @@ public final class StepRunner {
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static CompletableFuture<Optional<Detail>> start(Engine engine, Step step)
       throws IOException {
+    if (engine instanceof Cluster cluster && !(step instanceof Step.Crash)) {
+      cluster.startups().finish(); // a crash may interrupt a replay
+    }
     return engine instanceof Cluster cluster
             && (cluster.rounds().isOn() || step instanceof Step.SetGossip)
         ? cluster.rounds().take(step, () -> new StepRunner(engine).take(step))

@@ -56,6 +56,9 @@ public final class GossipWait {
   /// Lets gossip that the user is watching finish at full speed, and the nodes log it. It gives up
   /// on gossip that takes long, as it may on a link that loses almost everything.
   public static void hurry(Cluster cluster) {
+    if (cluster.startups().isAnyReplaying()) {
+      cluster.startups().finish();
+    }
     hurryGossip(cluster);
     cluster.flushLogs();
   }
@@ -97,6 +100,10 @@ public final class GossipWait {
       return !isOutOfRounds(end);
     }
 
+    await(
+        cluster,
+        now -> now.isPaused() || !cluster.startups().isAnyReplaying(),
+        usualWait(hopNanos));
     if (await(cluster, GossipWait::isOver, usualWait(hopNanos))) {
       // Otherwise the next step could lose redundant messages, whose crosses clutter a diagram.
       await(

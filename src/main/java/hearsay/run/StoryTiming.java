@@ -165,6 +165,7 @@ public final class StoryTiming {
     frozen.forEach(cluster -> cluster.clock().freeze());
     try {
       for (var entry : group) {
+        clusters.forEach(it -> it.startups().finish());
         if (entry.isConcurrent()) { // or a crash would race with the sockets
           frozen.forEach(it -> GossipWait.await(it, _ -> it.awaitsOnlyDelays(), SENDING_LIMIT));
         }

@@ -20,6 +20,7 @@ public record Pace(long hopNanos) {
 
   static final int HOPS_PER_ROUND = 5;
 
+  private static final int MAX_PACED_RECORDS = 4;
   private static final int HOPS_PER_TIMEOUT = 12;
   private static final long MIN_REAL_TIMEOUT_NANOS = 2_000_000_000L;
 
@@ -41,6 +42,12 @@ public record Pace(long hopNanos) {
   /// Returns the timeout at a level. A linearizable request has two phases, so it may take longer.
   public long requestTimeoutNanos(ConsistencyLevel level) {
     return requestTimeoutNanos() * (level.isLinearizable() ? 2 : 1);
+  }
+
+  /// Returns the real time for which a restarted node replays a log of this many records. It is
+  /// half a message delay for each record, and at most two delays.
+  public long replayNanos(long records) {
+    return Math.min(records, MAX_PACED_RECORDS) * hopNanos / 2;
   }
 
   long hopClusterNanos() {

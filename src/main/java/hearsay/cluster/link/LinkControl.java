@@ -50,7 +50,7 @@ public final class LinkControl implements LinkTable {
   private final Map<Link, LinkFaults> dormant = new ConcurrentHashMap<>();
 
   private volatile Set<Link> links = Set.of();
-  private Map<String, Set<String>> neighbours = Map.of();
+  private volatile Map<String, Set<String>> neighbours = Map.of();
 
   /// The external and local nodes for which [ExternalLinkPolicy] last selected links.
   private List<Object> lastChosenFor = List.of();
@@ -187,6 +187,13 @@ public final class LinkControl implements LinkTable {
     }
   }
 
+  /// Gives a restarted node its peers, and announces its links. Needs no `CommandLock`.
+  public void link(Member restarted) {
+    members.startups().linked(restarted.address());
+    restarted.offer(new Event.PeersLearned(neighbourAddresses(restarted.name())));
+    announceLinks(restarted.name());
+  }
+
   /// Notifies the node and its neighbours that their links are open. Cut links are skipped.
   public void announceLinks(String node) {
     for (var neighbour : neighbours(node)) {
@@ -277,7 +284,7 @@ public final class LinkControl implements LinkTable {
   }
 
   /// Returns the addresses of a node's local and external neighbours.
-  public List<PeerAddress> neighbourAddresses(String node) {
+  private List<PeerAddress> neighbourAddresses(String node) {
     var all = new ArrayList<>(addresses(neighbours(node)));
     all.addAll(externalNodes.neighbours(node));
     return all;
@@ -345,7 +352,7 @@ public final class LinkControl implements LinkTable {
   }
 
   private void notifyOpened(Link link) {
-    if (!faults(link).isSevered()) {
+    if (!faults(link).isSevered() && !members.speaksFirst(link.to())) {
       atNearEnd(link, (from, to) -> from.offer(new Event.LinkOpened(to)));
     }
   }

@@ -70,6 +70,7 @@ public final class Members {
   private final Map<String, Member> members = Collections.synchronizedMap(new LinkedHashMap<>());
   private final Set<String> newcomers = ConcurrentHashMap.newKeySet();
   private final WaitingMessages waitingMessages;
+  private final Startups startups;
   private volatile boolean isManual;
   private volatile GossipMode gossipMode;
   private int lastNumber;
@@ -91,6 +92,7 @@ public final class Members {
     this.seeds = new SplittableRandom(settings.seed());
     this.recovery = new NodeRecovery(settings, empty, journal);
     this.externalNodes = new ExternalNodes(names, journal, settings.rule(), empty);
+    this.startups = new Startups(clock);
     this.isManual = settings.hasManualDelivery();
     this.gossipMode = settings.gossipMode();
     this.waitingMessages =
@@ -177,6 +179,26 @@ public final class Members {
     return waitingMessages;
   }
 
+  public Startups startups() {
+    return startups;
+  }
+
+  /// Returns the cluster time for which a restarted node replays its log before it is linked. It is
+  /// 0 unless messages move by themselves and have a delay.
+  public long replayNanos(Prepared node) {
+    var log = node.initial().log();
+    var pace = clock.pace();
+    return log == null || isManual || gossipMode.hasRounds()
+        ? 0
+        : Math.round(pace.rate() * pace.replayNanos(log.recovery().records()));
+  }
+
+  /// Whether the others learn of this node from its own first message, and not from the cluster.
+  public boolean speaksFirst(String node) {
+    return rule == Rule.VERSIONED
+        && find(node).filter(it -> startups.isUnheard(it.address())).isPresent();
+  }
+
   public boolean isManual() {
     return isManual;
   }
@@ -198,7 +220,7 @@ public final class Members {
     all().forEach(member -> member.transport().intercept(interceptor()));
   }
 
-  private @Nullable Interceptor interceptor() {
+  private Interceptor interceptor() {
     if (isManual) {
       return waitingMessages;
     }
@@ -206,7 +228,7 @@ public final class Members {
     // for that.
     return gossipMode.hasRounds()
         ? (_, to, _) -> find(names.of(to)).filter(Member::isRunning).isPresent()
-        : null;
+        : startups;
   }
 
   public NodeRecovery recovery() {
@@ -410,6 +432,7 @@ public final class Members {
   }
 
   public void crash(Member member) {
+    startups.nodeDown(member.address());
     member.crash(cluster.host());
     nodeDown(member.name());
   }
@@ -420,6 +443,7 @@ public final class Members {
   }
 
   public void remove(Member member) {
+    startups.nodeDown(member.address());
     if (member.isRunning()) {
       member.instance().journaler().expectLeave();
       member.runner().close();

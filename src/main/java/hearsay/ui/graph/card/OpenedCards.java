@@ -21,8 +21,8 @@ import java.util.Set;
 /// Fills the lower parts of the opened cards, runs their timers and paces the replays of logs.
 ///
 /// A replay begins when its restart is first shown, and runs on the frames' clock, because the
-/// cluster's clock may be paused and a story's may be slowed. A jump into the past shows its result
-/// at once. JavaFX thread only.
+/// cluster's clock may be paused and a story's may be slowed. It shows its result at once after a
+/// jump into the past, and when the node sends a message that has a delay. JavaFX thread only.
 public final class OpenedCards {
   private final LabViewModel model;
   private final NodePanels panels = new NodePanels();
@@ -53,6 +53,9 @@ public final class OpenedCards {
           && (now.isLive() || !now.isJump())) {
         long late = now.isJump() ? now.wallNanos() - entry.wallMillis() * 1_000_000 : 0;
         replayNanos.put(restart.node(), Math.max(0, late));
+      } else if (entry.event() instanceof JournalEvent.FrameSent sent
+          && now.snapshot().hopNanos() > 0) {
+        replayNanos.remove(sent.link().from());
       }
     }
     replayNanos.keySet().removeIf(node -> replayed(now, node).isEmpty());

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.inside;
 
+import hearsay.cluster.clock.Pace;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -12,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/// The replay of a log at a restart, in steps that a viewer can follow. The real replay takes no
-/// visible time.
+/// The replay of a log at a restart, in steps that a viewer can follow. It lasts as long as the
+/// cluster keeps the node unlinked; see [Pace#replayNanos].
 ///
 /// @param file the file that was read, with one step for each of its latest records
 /// @param states the state after each step
@@ -21,13 +22,8 @@ record LogReplay(LogFile file, List<CounterState> states, long stepNanos) {
   /// The first step includes all earlier records.
   private static final int MAX_STEPS = 6;
 
-  private static final long MAX_STEP_NANOS = 600_000_000L;
-
-  /// The duration at a message delay that is too short to follow.
-  private static final long MIN_NANOS = 1_200_000_000L;
-
-  /// The duration while no message moves by itself. The playback of a step lasts a little longer.
-  private static final long UNHURRIED_NANOS = 2_400_000_000L;
+  /// The shortest message delay at whose pace a replay can be followed.
+  private static final long MIN_HOP_NANOS = Pace.LECTURE_HOP_NANOS / 2;
 
   /// Returns the replay, unless the records written do not explain its result, as after a rollback.
   ///
@@ -48,15 +44,16 @@ record LogReplay(LogFile file, List<CounterState> states, long stepNanos) {
         states.add(state);
       }
     }
-    long nanos =
-        cluster.waitsForUser() || cluster.isPaused()
-            ? UNHURRIED_NANOS
-            : Math.max(MIN_NANOS, cluster.hopNanos());
+    var pace =
+        new Pace(
+            cluster.waitsForUser()
+                ? Pace.LECTURE_HOP_NANOS
+                : Math.clamp(cluster.hopNanos(), MIN_HOP_NANOS, Pace.MAX_HOP_NANOS));
     var replay =
         new LogReplay(
             new LogFile(older, written.subList(older, count)),
             List.copyOf(states),
-            Math.min(MAX_STEP_NANOS, nanos / states.size()));
+            pace.replayNanos(count) / states.size());
     return cluster
         .node(found.node())
         .filter(node -> node.state().equals(states.getLast()))
