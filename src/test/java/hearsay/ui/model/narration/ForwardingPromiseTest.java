@@ -81,25 +81,40 @@ class ForwardingPromiseTest {
     return Set.of(new Link(one, other), new Link(other, one));
   }
 
+  /// Returns what the line says until all nodes agree.
+  private static List<String> linesUntilAgreed(Run run) {
+    var lines = new ArrayList<String>();
+    for (int i = 0; i < 300 && !run.journal.latest().isAgreed(); i++) {
+      lines.add(run.line());
+      run.pass(100);
+    }
+    return lines.stream().distinct().toList();
+  }
+
   @Test
   void nodeBehindPrunedLinksIsSaidToWaitUntilAntiEntropyBringsTheUpdate() throws IOException {
     try (var run = new Run(5, Rule.PN, Topology.MESH, 1)) {
       run.take(new Step.Operate("n1", 1), 4 * HOP_MILLIS);
+      run.take(new Step.Lose(1, both("n1", "n2")), 100);
+      run.take(new Step.Operate("n1", 1), 50);
+
+      var lines = linesUntilAgreed(run);
+
+      assertThat(lines).anyMatch(it -> it.endsWith(LAB.text("story.waiting", "n2", 1)));
+      assertThat(lines.getLast()).endsWith(LAB.text("story.repairing", "n2"));
+    }
+  }
+
+  @Test
+  void nodeThatGraftsAroundACutIsNotSaidToWait() throws IOException {
+    try (var run = new Run(5, Rule.PN, Topology.MESH, 1)) {
+      run.take(new Step.Operate("n1", 1), 4 * HOP_MILLIS);
       run.take(new Step.Cut(both("n1", "n2")), 100);
       run.take(new Step.Operate("n1", 1), 50);
-      var lines = new ArrayList<String>();
-      for (int i = 0; i < 300 && !run.journal.latest().isAgreed(); i++) {
-        lines.add(run.line());
-        run.pass(100);
-      }
 
-      var told = LAB.text("story.told", "n1", N3_TO_N5, 0);
-      var waits = LAB.text("story.waiting", "n2", 1);
-      assertThat(lines.stream().distinct())
-          .containsExactly(
-              LAB.text("story.tells", "n1", N3_TO_N5, 0) + waits,
-              told + waits,
-              told + LAB.text("story.repairing", "n2"));
+      assertThat(linesUntilAgreed(run))
+          .isNotEmpty()
+          .noneMatch(it -> it.contains(LAB.text("story.waiting", "n2", 1)));
     }
   }
 

@@ -1,6 +1,7 @@
 package hearsay.ui.model.narration.spread;
 
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -81,7 +82,7 @@ final class Forwarding {
 
   /// Returns the nodes that the broadcast will miss, and that anti-entropy has yet to serve.
   Set<String> waiting() {
-    if (unserved.isEmpty() || !canRepair()) {
+    if (unserved.isEmpty() || !canRepair() || mayGraft()) {
       return Set.of();
     }
     var isAboutToSend =
@@ -92,6 +93,25 @@ final class Forwarding {
             || carriers.stream().anyMatch(it -> mayServe(it.link().to(), it.dueNanos()))
         ? Set.of()
         : unserved;
+  }
+
+  /// Whether the tree may mend itself: a graft is on its way, or an unserved node has yet to show
+  /// that it has noticed a cut link or a crash.
+  private boolean mayGraft() {
+    return now.flights().values().stream()
+            .anyMatch(it -> it.message() instanceof Message.Graft(var ids) && has(ids))
+        || (now.rule() == Rule.PN && unserved.stream().anyMatch(this::trustsLostPeer));
+  }
+
+  private boolean trustsLostPeer(String node) {
+    return now.node(node).stream()
+        .flatMap(it -> it.peers().entrySet().stream())
+        .filter(peer -> peer.getValue() == PeerState.ACTIVE)
+        .flatMap(peer -> now.link(new Link(peer.getKey(), node)).stream())
+        .anyMatch(
+            in ->
+                in.faults().isSevered()
+                    || now.node(in.link().from()).filter(NodeSnapshot::isDown).isPresent());
   }
 
   /// Traffic between external nodes cannot be observed, so they may serve any node.
