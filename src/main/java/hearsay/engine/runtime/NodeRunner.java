@@ -528,7 +528,7 @@ public final class NodeRunner implements AutoCloseable {
     }
 
     @Override
-    public void incomingEnded(PeerAddress peer) {
+    public void sendingEnded(PeerAddress peer) {
       offer(new Event.IncomingEnded(peer));
     }
 

@@ -68,7 +68,7 @@ final class FaultyLink {
       sinceNanos = Math.max(sinceNanos, lastDueNanos);
     }
     long atNanos = sinceNanos + frames.hopNanos() / END_DELAY_DIVISOR;
-    endTimer = frames.clock().at(atNanos, () -> frames.receiver().incomingEnded(peer));
+    endTimer = frames.clock().at(atNanos, () -> frames.receiver().sendingEnded(peer));
   }
 
   private synchronized void decide(FrameId id, Frame frame) {

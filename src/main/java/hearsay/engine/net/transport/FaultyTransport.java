@@ -297,7 +297,7 @@ public final class FaultyTransport implements Transport {
     }
 
     @Override
-    public void incomingEnded(PeerAddress peer) {
+    public void sendingEnded(PeerAddress peer) {
       link(peer).ifPresent(FaultyLink::connectionEnded);
     }
   }

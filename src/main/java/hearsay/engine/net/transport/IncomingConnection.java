@@ -151,7 +151,7 @@ final class IncomingConnection implements SelectorLoop.Handler {
     listener.observer().incomingEnded(number, from, frames, cut == null ? reason : cut);
     var sender = from;
     if (sender != null) {
-      listener.receiver().incomingEnded(sender);
+      listener.receiver().sendingEnded(sender);
     }
   }
 

@@ -87,6 +87,6 @@ public interface Transport extends AutoCloseable {
     default void connectionLost(PeerAddress peer) {}
 
     /// Called after the last frame of a connection on which the peer has sent, whoever closed it.
-    default void incomingEnded(PeerAddress peer) {}
+    default void sendingEnded(PeerAddress peer) {}
   }
 }

@@ -80,7 +80,7 @@ final class MemoryConnection {
           () -> {
             to.observer.incomingEnded(number, knownSender(), framesRead, reason);
             if (framesRead > 0) {
-              to.receiver().incomingEnded(from.address());
+              to.receiver().sendingEnded(from.address());
             }
             from.link(to.address()).onClosedByPeer(this, seenByPeer(isReset));
           });

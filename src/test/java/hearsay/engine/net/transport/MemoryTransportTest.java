@@ -61,12 +61,12 @@ class MemoryTransportTest {
       sender.transport.send(to, message(1));
       sender.transport.unblock(to, Direction.OUTGOING);
       sender.expect("outgoingEnded", "unsent", "peerUnreachable", "linkOpened");
-      receiver.expect("incomingEnded");
+      receiver.expect("incomingEnded", "sendingEnded");
       connect(sender, receiver);
 
       var release = host.reservePort(to.port());
       receiver.transport.abort();
-      receiver.expect("incomingEnded");
+      receiver.expect("incomingEnded", "sendingEnded");
       sender.expect("outgoingEnded", "connectionLost");
       sender.transport.send(to, message(1));
       sender.expect("dialFailed", "unsent", "peerUnreachable");
