@@ -6,6 +6,7 @@ import hearsay.cluster.settings.CommandLock;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.journal.verdict.Settling;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -120,6 +121,7 @@ public final class TimeControl {
     }
     return stepCondition.hasUpdatesToSend(passable.get().filter(this::sendsWhatIsMissing))
         || isUpdateInFlight()
+        || PendingTie.of(journal.latest()).exists()
         || !journal.latest().requests().open().isEmpty();
   }
 

@@ -65,7 +65,7 @@ public final class GossipWait {
 
   private static void hurryGossip(Cluster cluster) {
     var before = cluster.journal().latest();
-    if (Settling.isSettled(before)) {
+    if (Settling.isPlayedOut(before)) {
       return;
     }
     if (before.rounds().isOn()) {
@@ -133,7 +133,7 @@ public final class GossipWait {
   }
 
   static boolean isOver(ClusterSnapshot now) {
-    return Settling.isSettled(now) || !now.ruleFaults().isEmpty();
+    return Settling.isPlayedOut(now) || !now.ruleFaults().isEmpty();
   }
 
   static boolean isOutOfRounds(ClusterSnapshot end) {

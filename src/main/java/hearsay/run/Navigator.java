@@ -202,12 +202,12 @@ record Navigator(
       show(place.run(), place.taken());
       // A discarded improvisation leaves a run that ends in the middle of the gossip.
       if (place.taken() == place.run().taken()
-          && !Settling.isSettled(script.place().snapshot())
+          && !Settling.isPlayedOut(script.place().snapshot())
           && launcher.obstacle().isEmpty()) {
         launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(() -> play(List.of())));
       }
     } else if (!clusters.engines().stream()
-        .allMatch(it -> Settling.isSettled(it.journal().latest()))) {
+        .allMatch(it -> Settling.isPlayedOut(it.journal().latest()))) {
       play(List.of());
     }
   }

@@ -147,7 +147,7 @@ public final class StoryTiming {
       long watchedNanos = (WATCHED_HOPS + 1) * cluster.clock().pace().hopNanos();
       total = total.plus(GossipWait.HURRY_LIMIT.plusNanos(watchedNanos).multipliedBy(gaps));
       total =
-          Settling.isSettled(cluster.journal().latest())
+          Settling.isPlayedOut(cluster.journal().latest())
               ? total
               : total.plus(GossipWait.HURRY_LIMIT);
     }

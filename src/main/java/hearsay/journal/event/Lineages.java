@@ -175,6 +175,19 @@ public record Lineages(
     return lineages == null ? OperationSet.EMPTY : resolve(lineages.lineage()).operations();
   }
 
+  /// Returns the operations that the node's current state included when the node reached it, before
+  /// it was [#agreed] with equal states.
+  public OperationSet firstHeldBy(String node) {
+    var known = nodeOrNew(node);
+    var first = known.recent().stream().filter(it -> it.state().equals(known.state())).findFirst();
+    return resolve(first.orElseThrow().lineage()).operations();
+  }
+
+  /// Whether the node has made an operation, or a message has told it of that operation.
+  public boolean hasHeardOf(String node, int operation) {
+    return nodeOrNew(node).causalPast().contains(operation);
+  }
+
   public OperationSet causalPastOf(String node) {
     var lineages = nodes.get(node);
     return lineages == null ? OperationSet.EMPTY : lineages.causalPast().union(heldBy(node));

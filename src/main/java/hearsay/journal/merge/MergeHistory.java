@@ -13,6 +13,7 @@ import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.verdict.PendingTie;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
@@ -66,7 +67,12 @@ public final class MergeHistory {
 
   /// All that the result of a recovery depends on. Idle traffic changes none of it.
   private record Inputs(
-      long since, List<Group> groups, List<StateHash> states, OperationSet lost, Locale language) {}
+      long since,
+      List<Group> groups,
+      List<StateHash> states,
+      OperationSet lost,
+      PendingTie tie,
+      Locale language) {}
 
   public MergeHistory(Journal journal) {
     this.journal = journal;
@@ -95,6 +101,7 @@ public final class MergeHistory {
             now.groups(),
             now.nodes().values().stream().map(node -> node.state().hash()).toList(),
             now.operations().lineages().lost(),
+            PendingTie.of(now),
             Language.current());
     if (!next.equals(inputs) || (onlyAt >= 0 && onlyAt != now.position())) {
       var sides = ShownSides.joined(heal.before(), now);

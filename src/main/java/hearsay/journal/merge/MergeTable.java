@@ -36,7 +36,8 @@ public record MergeTable(
   ///
   /// @param nodes the side's nodes; empty for the result, and if they are the `name`
   /// @param side the index of the side, or [#RESULT]
-  /// @param value empty if the sides cannot agree on one
+  /// @param value empty if the sides cannot agree on one, or if it is wrong. The cells then take
+  ///   its place
   public record Row(String name, String nodes, int side, List<Cell> cells, String value) {
     public static final int RESULT = -1;
 

@@ -3,6 +3,7 @@ package hearsay.journal.merge;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.journal.verdict.Settling;
 import hearsay.journal.verdict.Verdict;
 import java.util.Collections;
@@ -86,9 +87,11 @@ public record ShownSides(
     return joinedIn.containsKey(one) && joinedIn.get(one).equals(joinedIn.get(other));
   }
 
-  /// Whether a node still lacks what a joined side had before the heal, and can get it.
+  /// Whether a node still lacks what a joined side had before the heal and can get it, or their
+  /// tied states have yet to meet.
   boolean areExchanging() {
-    return joinedIn.values().stream().distinct().anyMatch(this::isExchanging) && !hasGossipEnded();
+    return (joinedIn.values().stream().distinct().anyMatch(this::isExchanging) && !hasGossipEnded())
+        || hasPendingTie();
   }
 
   /// Whether the nodes of joined sides hold different states.
@@ -96,6 +99,12 @@ public record ShownSides(
     return joinedIn.values().stream()
         .distinct()
         .anyMatch(it -> runningNodes(it).map(node -> node.state().hash()).distinct().count() > 1);
+  }
+
+  /// Whether a tie is pending between updates from before the heal.
+  private boolean hasPendingTie() {
+    var brought = origin.operations().lineages().acknowledged();
+    return !PendingTie.of(now).updates().intersection(brought).isEmpty();
   }
 
   private boolean isExchanging(Group joined) {

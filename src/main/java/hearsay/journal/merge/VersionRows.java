@@ -74,17 +74,19 @@ final class VersionRows {
         "", List.of(), sides, Optional.of(result()), note, String.join(" ", sentences));
   }
 
-  /// The result omits its version, to which "should be 2" would seem to refer.
+  /// A wrong value and its correction are one cell, which nobody can take for a version.
   private Row result() {
-    var state = merge.leaders().getFirst().state();
-    var cells =
-        expected().map(it -> new Cell(TEXTS.get("should", it), Fate.EXPECTED)).stream().toList();
-    var value = SideRows.value(state);
-    return switch (outcome) {
-      case WON -> Row.result(TEXTS.get("row.version"), cells, value);
-      case TIED -> Row.result(TEXTS.get("row.merged"), cells, value);
-      case STUCK -> Row.result(TEXTS.get("row.stuck"), cells, "");
-    };
+    var name =
+        switch (outcome) {
+          case WON -> TEXTS.get("row.version");
+          case TIED -> TEXTS.get("row.merged");
+          case STUCK -> TEXTS.get("row.stuck");
+        };
+    var value = outcome == Outcome.STUCK ? "" : SideRows.value(merge.leaders().getFirst().state());
+    return expected()
+        .map(it -> value.isEmpty() ? TEXTS.get("should", it) : TEXTS.get("wrong", value, it))
+        .map(text -> Row.result(name, List.of(new Cell(text, Fate.EXPECTED)), ""))
+        .orElseGet(() -> Row.result(name, List.of(), value));
   }
 
   private Row side(Merge.Side side) {

@@ -37,6 +37,11 @@ public final class Settling {
             .noneMatch(link -> canUpdate(cluster, link));
   }
 
+  /// Whether the cluster is settled, and no [PendingTie] is left to watch.
+  public static boolean isPlayedOut(ClusterSnapshot cluster) {
+    return isSettled(cluster) && !PendingTie.of(cluster).exists();
+  }
+
   /// Whether no further round of gossip is needed: every node with an update has stopped or,
   /// without stopping, no call could change a state. It is false during a round.
   public static boolean isGossipOver(ClusterSnapshot cluster) {

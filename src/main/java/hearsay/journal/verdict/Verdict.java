@@ -237,6 +237,15 @@ public sealed interface Verdict {
     return ConvergenceCheck.check(snapshot);
   }
 
+  /// Returns the verdict for a view, in which the updates of a [PendingTie] are still spreading.
+  static Verdict shown(ClusterSnapshot snapshot) {
+    var verdict = of(snapshot);
+    return (verdict instanceof AgreeButWrong || verdict instanceof Stuck)
+            && PendingTie.of(snapshot).exists()
+        ? Lag.of(snapshot, snapshot.running()).spreading()
+        : verdict;
+  }
+
   /// Describes the verdict in the current language.
   default String text() {
     return VerdictDescription.of(this);

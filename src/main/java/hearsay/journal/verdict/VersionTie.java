@@ -27,7 +27,7 @@ public record VersionTie(BigInteger version, Map<String, Tally> writers, BigInte
         .map(node -> node.state().version())
         .max(Comparator.naturalOrder())
         .map(top -> new VersionTie(top, lineages.writersOf(top), now.operations().value()))
-        .filter(tie -> tie.writers.size() > 1 && hasDoneHarm(Verdict.of(now)));
+        .filter(tie -> tie.writers.size() > 1 && hasDoneHarm(Verdict.shown(now)));
   }
 
   private static boolean hasDoneHarm(Verdict verdict) {

@@ -145,7 +145,7 @@ class MergeTableTest {
         .containsExactly(
             "[version 3] <n1 +3> = value 3",
             "(version 1) !n2 +1 lost = value 1",
-            "!should be 4 = value 3");
+            "!value 3, should be 4 =");
   }
 
   @Test
@@ -153,7 +153,9 @@ class MergeTableTest {
     var story = healAll(isolated(Rule.VERSIONED, 1, 1));
     assertThat(rows(story))
         .containsExactly(
-            "version 1 <n1 +1> = value 1", "version 1 <n2 +1> = value 1", "!should be 2 = value 1");
+            "version 1 <n1 +1> = value 1",
+            "version 1 <n2 +1> = value 1",
+            "!value 1, should be 2 =");
     assertThat(table(story).orElseThrow().note()).isEqualTo(TEXTS.get("note.tied"));
   }
 
@@ -164,13 +166,13 @@ class MergeTableTest {
     var merge = Merge.between(before, healAll(story).snapshot()).orElseThrow();
     assertThat(merge.isComplete()).isTrue();
     assertThat(MergeTable.of(merge).note()).isEqualTo(TEXTS.get("note.stuck"));
-    assertThat(rows(story)).endsWith("!should be 2 =");
+    assertThat(rows(story)).endsWith("!value should be 2 =");
   }
 
   @Test
   void theExpectedValueLeavesOutASideThatIsStillCutOff() {
     var story = Merges.heal(isolated(Rule.VERSIONED, 1, 1, 5), "n1", "n2");
-    assertThat(rows(story)).endsWith("!should be 2 = value 1");
+    assertThat(rows(story)).endsWith("!value 1, should be 2 =");
   }
 
   @Test

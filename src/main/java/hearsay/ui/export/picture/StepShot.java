@@ -59,7 +59,7 @@ record StepShot(TakenStep step, long settled, long next, long recordedMillis, lo
   private static long settled(Journal journal, ClusterSnapshot start, long limit) {
     var now = start;
     var entries = JournalPages.forward(journal, start.position(), limit).iterator();
-    while (entries.hasNext() && !Settling.isSettled(now)) {
+    while (entries.hasNext() && !Settling.isPlayedOut(now)) {
       now = now.with(entries.next());
     }
     return now.position();

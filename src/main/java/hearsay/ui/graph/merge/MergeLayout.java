@@ -118,7 +118,10 @@ record MergeLayout(MergeTable table) {
   }
 
   private double partsWidth() {
-    return table.rows().stream().mapToDouble(row -> partsWidth(row.cells())).max().orElse(0);
+    return table.rows().stream()
+        .mapToDouble(row -> partsWidth(row.cells()) - (row.value().isEmpty() ? valueWidth() : 0))
+        .max()
+        .orElse(0);
   }
 
   static double partsWidth(List<Cell> cells) {

@@ -190,7 +190,7 @@ public record MergePainter(MergeTable table, Palette palette) {
     /// Draws the value of a state, then its parts. The parts shrink first, and are cut off last.
     private void state(Row row, double left, double right, double y) {
       value(row, left, y, (layout.valueWidth() - PADDING) * font);
-      var x = left + layout.valueWidth() * font;
+      var x = left + (row.value().isEmpty() ? -PADDING / 2 : layout.valueWidth()) * font;
       var fitting = (right - x) / MergeLayout.partsWidth(row.cells());
       var unit = Math.min(font, Math.max(fitting, MIN_FONT / PART_FONT));
       for (var cell : row.cells()) {

@@ -76,7 +76,8 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
       var cells = new ArrayList<Placed>();
       cells.add(placed(new Cell(name(row), Fate.OPEN), GAP * font, top));
       cells.add(placed(new Cell(row.value(), Fate.OPEN), GAP * font + names, top));
-      bands.add(flow(cells, parts(row), 2 * GAP * font + names + values, top));
+      var left = GAP * font + names + (row.value().isEmpty() ? 0 : GAP * font + values);
+      bands.add(flow(cells, parts(row), left, top));
       top = bands.getLast().box().bottom() + 1;
     }
     if (!table.note().isEmpty() || bands.isEmpty()) {

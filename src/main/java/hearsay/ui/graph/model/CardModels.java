@@ -18,6 +18,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.text.SideNames;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.journal.verdict.Verdict;
 import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.graph.style.AddressText;
@@ -106,6 +107,7 @@ public final class CardModels {
     var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
     var tie = VersionTie.of(snapshot);
+    var pending = PendingTie.of(snapshot);
     for (var actual : apart) {
       var node = marks.shown(actual);
       var isReplaying = marks.isReplaying(node.name());
@@ -140,7 +142,9 @@ public final class CardModels {
               snapshot.isPaused(),
               !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),
-              Unconfirmed.confirmedLoss(snapshot, node),
+              pending.exists()
+                  ? pending.lostApart(snapshot.operations().lineages(), node.name())
+                  : Unconfirmed.confirmedLoss(snapshot, node),
               mark,
               node.name().equals(uiState.selected()),
               uiState.isReadOnly(),

@@ -49,6 +49,6 @@ final class StepPlayback {
   /// Heartbeats go on during a pause, so the playback would never reach the end of the journal.
   private static boolean isAtRest(ClusterSnapshot now, Journal journal) {
     return (now.isPaused() && now.atNanos() == journal.latest().atNanos())
-        || Settling.isSettled(now);
+        || Settling.isPlayedOut(now);
   }
 }

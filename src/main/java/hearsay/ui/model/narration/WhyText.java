@@ -65,6 +65,9 @@ public record WhyText(List<String> lines, List<String> nodes) {
   /// time).
   static WhyText of(ClusterSnapshot snapshot, JournalTimes times, long nowMillis) {
     var verdict = Verdict.of(snapshot);
+    if (!verdict.equals(Verdict.shown(snapshot))) {
+      return new WhyText(List.of(TEXTS.get("why.pending")), List.of());
+    }
     var explanation = Explanation.brief(snapshot, MAX_LINES);
     var missing = explanation.missing();
     var lines = new ArrayList<String>();

@@ -28,7 +28,7 @@ public record AfterLastStep(
 
   /// @param showEnd shows that the story has ended
   void play(Runnable showEnd) {
-    if (!timeline.isAtEnd() && !Settling.isSettled(timeline.place().snapshot())) {
+    if (!timeline.isAtEnd() && !Settling.isPlayedOut(timeline.place().snapshot())) {
       timeline.playRest();
     } else {
       timeline.toEnd();

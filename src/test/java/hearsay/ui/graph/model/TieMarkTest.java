@@ -15,11 +15,26 @@ class TieMarkTest {
 
   /// The cards of n1 and n2, which have both written version 1, and of n3.
   private static List<CardModel> cards() {
+    return cards(beforeTheLastMessage().tell("n2", "n1"));
+  }
+
+  private static Story beforeTheLastMessage() {
     var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1).click("n2", 1);
-    var now = story.tell("n1", "n3").snapshot();
+    return story.tell("n1", "n3").tell("n1", "n2");
+  }
+
+  private static List<CardModel> cards(Story story) {
+    var now = story.snapshot();
     var ui = CardModels.UiState.none(false, false);
     var cards = CardModels.of(now, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0);
     return List.copyOf(new TreeMap<>(cards).values());
+  }
+
+  @Test
+  void noCardIsMarkedBeforeBothStatesHaveMet() {
+    assertThat(cards(beforeTheLastMessage()))
+        .allMatch(card -> card.harmText().isEmpty())
+        .noneMatch(card -> card.lineKind() == CardModel.LineKind.WARNING);
   }
 
   @Test

@@ -98,6 +98,9 @@ class WhyTextTest {
     var story = Story.of(rule, nodes.toArray(String[]::new));
     nodes.forEach(node -> story.click(node, 1));
     nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
+    if (rule == Rule.VERSIONED) { // the tied states must meet
+      nodes.forEach(a -> nodes.stream().filter(b -> !b.equals(a)).forEach(b -> story.tell(a, b)));
+    }
 
     var why = WhyText.of(story.snapshot(), new JournalTimes(story.spread(1)), 0);
 

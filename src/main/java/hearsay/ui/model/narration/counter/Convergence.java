@@ -7,6 +7,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Anomalies;
 import hearsay.journal.verdict.Explanation;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.Mentions;
@@ -75,7 +76,7 @@ public record Convergence(
 
   /// Returns the verdict, counting external nodes as converged if they agree with the local nodes.
   private static Verdict verdict(ClusterSnapshot now, boolean isLossUnconfirmed) {
-    var own = Verdict.of(now);
+    var own = Verdict.shown(now);
     if (own instanceof Verdict.HeldOnlyByCrashed(var held, _) && isLossUnconfirmed) {
       return new Verdict.HeldOnlyByCrashed(held);
     }
@@ -91,7 +92,11 @@ public record Convergence(
 
   /// Each node's snapshot records its lost updates, which saves the search unless one was removed.
   private static Map<String, Tally> lost(ClusterSnapshot now) {
-    if (now.operations().acknowledged().keySet().stream()
+    var tie = PendingTie.of(now);
+    if (tie.exists()) {
+      var lineages = now.operations().lineages();
+      return lineages.countByOrigin(tie.lostApart(lineages));
+    } else if (now.operations().acknowledged().keySet().stream()
         .anyMatch(actor -> !now.nodes().containsKey(actor.name()))) {
       return Anomalies.lostUpdates(now);
     }

@@ -14,6 +14,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.ClusterClaim;
@@ -109,7 +110,7 @@ public final class SpreadNarrator {
       return UpdateSummary.NONE;
     }
     var who = sentence("story.many");
-    var lost = now.operations().lineages().lost();
+    var lost = PendingTie.of(now).lostApart(now.operations().lineages());
     if (clicks.stream().anyMatch(click -> isLost(click, lost))) {
       return sentence("story.lost.some", who);
     }
@@ -144,7 +145,7 @@ public final class SpreadNarrator {
 
   private static List<Spread> lost(List<Spread> updates, ClusterSnapshot now) {
     if (!now.rule().type().hasHistory()) {
-      var lost = now.operations().lineages().lost();
+      var lost = PendingTie.of(now).lostApart(now.operations().lineages());
       return updates.stream()
           .filter(spread -> spread.request() != null && isLost(spread.request(), lost))
           .toList();
