@@ -23,8 +23,7 @@ import java.util.stream.Stream;
 /// What an island says about its side.
 ///
 /// @param former the value from before a heal, once a node of the side shows another; else empty
-/// @param value the value that all its nodes show, apart from the former one; empty while they
-///   differ
+/// @param value the value that all its nodes show; empty while they differ
 public record SideHeading(String name, String former, String value, List<Note> notes) {
   /// The heading of an island that is fading out.
   static final SideHeading NONE = new SideHeading("", "", "", List.of());
@@ -64,7 +63,7 @@ public record SideHeading(String name, String former, String value, List<Note> n
     var now = sides.now();
     var running = sides.running(side);
     var former = only(values(sides.origin(), side));
-    var others = values(now, running).filter(it -> !it.equals(former)).toList();
+    var value = only(values(now, running));
     var note =
         Optional.of(running)
             .filter(it -> !it.members().isEmpty() && !lag.snapshot().nodes().isEmpty())
@@ -75,17 +74,18 @@ public record SideHeading(String name, String former, String value, List<Note> n
                         .or(() -> received(sides, side)));
     return new SideHeading(
         SideNames.title(sides.origin(), side),
-        others.isEmpty() ? "" : former,
-        others.isEmpty() ? only(values(now, running)) : only(others.stream()),
+        value.equals(former) ? "" : former,
+        value,
         note.stream().toList());
   }
 
-  /// Says which updates a side has got from the others since the heal.
+  /// Says which updates all nodes of a side have got from the others since the heal.
   private static Optional<Note> received(ShownSides sides, Group side) {
     var before = sides.origin();
     var states = nodes(before, side).map(NodeSnapshot::state).toList();
     // In a tie of versions, one side's updates count as held by all, although no state has changed.
-    if (nodes(sides.now(), side).map(NodeSnapshot::state).allMatch(states::contains)) {
+    var held = nodes(sides.now(), sides.running(side)).map(NodeSnapshot::state).distinct().toList();
+    if (held.size() > 1 || states.containsAll(held)) {
       return Optional.empty();
     }
     var had = before.knowledge().applied(nodes(before, side).toList());
@@ -158,7 +158,7 @@ public record SideHeading(String name, String former, String value, List<Note> n
   public String sentence() {
     var parts =
         Stream.concat(
-            Stream.of(former.isEmpty() ? value : former + " → " + value),
+            Stream.of(former.isEmpty() ? value : former + " → " + (value.isEmpty() ? "…" : value)),
             notes.stream().map(Note::text));
     var text = parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
     return text.isEmpty() ? name : name + ": " + text;
