@@ -183,9 +183,9 @@ public record Lineages(
     return resolve(first.orElseThrow().lineage()).operations();
   }
 
-  /// Whether the node has made an operation, or a message has told it of that operation.
-  public boolean hasHeardOf(String node, int operation) {
-    return nodeOrNew(node).causalPast().contains(operation);
+  /// Returns the operations that the node has made, or of which a message has told it.
+  public OperationSet heardOf(String node) {
+    return nodeOrNew(node).causalPast();
   }
 
   public OperationSet causalPastOf(String node) {

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /// The updates of a versioned counter whose states have the same version, and are about to meet.
 ///
@@ -54,15 +53,11 @@ public record PendingTie(OperationSet updates) {
     if (tied.size() < 2) {
       return OperationSet.EMPTY;
     }
-    // For each state, the others that have reached one of its nodes.
-    var met = new HashMap<OperationSet, Set<OperationSet>>();
-    held.forEach(
-        (node, own) ->
-            tied.stream()
-                .filter(other -> !other.equals(own) && lineages.hasHeardOf(node, other.last()))
-                .forEach(other -> met.computeIfAbsent(own, _ -> new HashSet<>()).add(other)));
-    var isOnItsWay = met.isEmpty() && held.size() < nodes.size();
-    if (!isOnItsWay && now.links().values().stream().noneMatch(it -> joins(it, held, met, now))) {
+    // For each state, the updates of which its nodes have heard.
+    var heard = new HashMap<OperationSet, OperationSet>();
+    held.forEach((node, own) -> heard.merge(own, lineages.heardOf(node), OperationSet::union));
+    var isOnItsWay = held.size() < nodes.size() && !haveAnyMet(heard);
+    if (!isOnItsWay && now.links().values().stream().noneMatch(it -> joins(it, held, heard, now))) {
       return OperationSet.EMPTY;
     }
     var shared = tied.stream().reduce(OperationSet::intersection).orElseThrow();
@@ -82,11 +77,20 @@ public record PendingTie(OperationSet updates) {
     return held;
   }
 
+  private static boolean haveAnyMet(Map<OperationSet, OperationSet> heard) {
+    var lasts = heard.keySet().stream().map(OperationSet::last).toList();
+    return heard.entrySet().stream()
+        .anyMatch(
+            it ->
+                lasts.stream()
+                    .anyMatch(last -> last != it.getKey().last() && it.getValue().contains(last)));
+  }
+
   /// Whether the next message on a link makes two states meet for the first time.
   private static boolean joins(
       LinkSnapshot way,
       Map<String, OperationSet> held,
-      Map<OperationSet, Set<OperationSet>> met,
+      Map<OperationSet, OperationSet> heard,
       ClusterSnapshot now) {
     var sent = held.get(way.link().from());
     var own = held.get(way.link().to());
@@ -94,7 +98,7 @@ public record PendingTie(OperationSet updates) {
         && own != null
         && way.isPassable()
         && sent.last() != own.last()
-        && !met.getOrDefault(own, Set.of()).contains(sent)
+        && !heard.getOrDefault(own, own).contains(sent.last())
         && now.operations().lineages().causalPastOf(way.link().from()).contains(sent.last());
   }
 }
