@@ -45,7 +45,6 @@ final class BroadcastTreeLimit {
         base.environment(),
         base.operations(),
         base.reachability(),
-        base.partitionMerge(),
         base.trackedRequests(),
         base.trackedRounds());
   }

@@ -8,6 +8,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import java.util.Set;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
@@ -28,8 +29,8 @@ public final class SessionJson {
   private static final int MAX_NUMBER_LENGTH = 400;
   private static final int MAX_NAME_LENGTH = 2_000;
 
-  /// The name of an obsolete snapshot field from format version 1. Readers ignore this field.
-  private static final String RETIRED = "judgement";
+  /// Snapshot fields that earlier releases wrote. Readers ignore them.
+  private static final Set<String> RETIRED = Set.of("judgement", "reunion");
 
   /// The shared mapper. It escapes non-ASCII characters because text received from peers can
   /// contain unpaired surrogates, which UTF-8 cannot encode.

@@ -52,7 +52,6 @@ import hearsay.journal.snapshot.Latency;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.LogRecord;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.snapshot.PartitionMerge;
 import hearsay.journal.snapshot.Reachability;
 import hearsay.journal.snapshot.RuleFaults;
 import hearsay.journal.snapshot.Seat;
@@ -323,7 +322,7 @@ public final class StoredNames {
     members(
         ClusterSnapshot.class,
         "position atNanos rule topology hopNanos clockRate isPaused nodes links flights "
-            + "environment operations reachability reunion requests rounds");
+            + "environment operations reachability requests rounds");
     members(
         NodeSnapshot.class,
         "name address actor lifecycle state told happening happenedAtNanos lastRoundAtNanos"
@@ -346,7 +345,6 @@ public final class StoredNames {
     members(DiscoverySnapshot.class, "url isEmbedded isRunning note contacts listed newcomers");
     members(DiscoverySnapshot.Contact.class, "errand isOk detail atNanos isRegistered");
     members(Environment.Departed.class, "address name position");
-    members(PartitionMerge.class, "sides brings");
     members(Group.class, "index members hears");
     members(Reachability.Saved.class, "nodes linked open running groups seats");
     members(Reachability.SavedSeats.class, "now former stood");

@@ -55,9 +55,13 @@ final class EntryRows {
     Column heading() {
       var first = entries.getFirst();
       return entries.size() == 1
-          ? new Column(first.label(), first.colour(), isSubtracted)
+          ? new Column(first.label(), first.colour(), isSubtracted, first.actor().name(), bySide)
           : new Column(
-              TEXTS.get("entries", entries.size()), Description.Cell.NEUTRAL, isSubtracted);
+              TEXTS.get("entries", entries.size()),
+              Description.Cell.NEUTRAL,
+              isSubtracted,
+              "",
+              bySide);
     }
   }
 
@@ -114,8 +118,8 @@ final class EntryRows {
   MergeTable table() {
     var sides = IntStream.range(0, merge.sides().size()).mapToObj(this::side).toList();
     var result = result(merge.result());
-    var text = SideRows.had(sides, Row::value) + " " + arithmetic(result);
     var headings = columns.stream().map(Counts::heading).toList();
+    var text = SideRows.had(sides, Row::value) + " " + arithmetic(headings, result);
     return new MergeTable(TEXTS.get("caption"), headings, sides, Optional.of(result), "", text);
   }
 
@@ -136,29 +140,10 @@ final class EntryRows {
         TEXTS.get("row.maximum"), cells.toList(), Description.value(state, NumberText::of));
   }
 
-  private String arithmetic(Row result) {
-    var maxima = columns.stream().filter(it -> !it.isShared()).map(EntryRows::formula);
+  private static String arithmetic(List<Column> headings, Row result) {
+    var maxima = headings.stream().filter(Column::differs).map(Column::formula);
     return TEXTS.get("maxima", maxima.collect(joining("; ")))
         + " "
-        + TEXTS.get("sum", total(result.value()));
-  }
-
-  /// Digit grouping would make the commas between the arguments ambiguous.
-  private static String formula(Counts column) {
-    var counts = column.bySide().stream().map(BigInteger::toString).collect(joining(", "));
-    return TEXTS.get(
-        column.isSubtracted() ? "decrements" : "increments",
-        column.heading().label(),
-        "max(" + counts + ") = " + column.maximum());
-  }
-
-  private String total(String value) {
-    var terms = new StringBuilder();
-    for (var column : columns) {
-      var isFirst = terms.isEmpty();
-      terms.append(column.isSubtracted() ? (isFirst ? "−" : " − ") : (isFirst ? "" : " + "));
-      terms.append(NumberText.of(column.maximum()));
-    }
-    return columns.size() == 1 ? value : terms + " = " + value;
+        + TEXTS.get("sum", MergeTable.sum(headings, result));
   }
 }

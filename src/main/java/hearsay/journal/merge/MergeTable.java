@@ -1,9 +1,13 @@
 package hearsay.journal.merge;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
+import java.math.BigInteger;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The states of the sides before a heal and the result of their merge, in the current language.
@@ -30,7 +34,28 @@ public record MergeTable(
   /// The increments or the decrements of one entry, or the sum of several.
   ///
   /// @param colour the index of a node colour, or [Description.Cell#NEUTRAL]
-  public record Column(String label, int colour, boolean isSubtracted) {}
+  /// @param owner the node whose entry it is; empty for a sum
+  /// @param counts the count on each side
+  public record Column(
+      String label, int colour, boolean isSubtracted, String owner, List<BigInteger> counts) {
+    public Column {
+      counts = List.copyOf(counts);
+    }
+
+    public boolean differs() {
+      return counts.stream().distinct().count() > 1;
+    }
+
+    /// Returns "max(0, 1) = 1 for n2". Digit grouping would make the commas ambiguous.
+    public String formula() {
+      var arguments = counts.stream().map(BigInteger::toString).collect(Collectors.joining(", "));
+      return Texts.of(MergeTable.class)
+          .get(
+              isSubtracted ? "decrements" : "increments",
+              label,
+              "max(" + arguments + ") = " + Collections.max(counts));
+    }
+  }
 
   /// A side or the result.
   ///
@@ -92,6 +117,20 @@ public record MergeTable(
     return merge.now().rule().type().hasHistory()
         ? new StateRows(merge, replicas).table()
         : new VersionRows(merge).table();
+  }
+
+  /// Returns the result of a table with columns as a sum, such as "2 + 1 = 3".
+  public String sum() {
+    return sum(columns, result.orElseThrow());
+  }
+
+  static String sum(List<Column> columns, Row result) {
+    var terms = new StringBuilder();
+    for (int i = 0; i < columns.size(); i++) {
+      terms.append(columns.get(i).isSubtracted() ? (i == 0 ? "−" : " − ") : (i == 0 ? "" : " + "));
+      terms.append(result.cells().get(i).text());
+    }
+    return columns.size() == 1 ? result.value() : terms + " = " + result.value();
   }
 
   /// Returns the sides, followed by the result.

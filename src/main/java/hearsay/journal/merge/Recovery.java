@@ -14,4 +14,9 @@ public record Recovery(Optional<ClusterSnapshot> apart, Optional<MergeTable> tab
   public static final Duration LINGER = Duration.ofMillis(900);
 
   public static final Recovery NONE = new Recovery(Optional.empty(), Optional.empty());
+
+  /// Whether a heal is being shown, in either of its beats.
+  public boolean exists() {
+    return apart.isPresent() || table.isPresent();
+  }
 }

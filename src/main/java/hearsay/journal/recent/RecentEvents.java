@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Tracks which events came last, which a snapshot does not record. Not thread-safe.
 public final class RecentEvents {
-  private static final int MAX_MERGES = 32;
   private static final int MAX_READ_EVENTS = 128;
 
   private final Map<String, JournalEntry> requestEntries = new HashMap<>();
@@ -37,7 +36,6 @@ public final class RecentEvents {
   private final Set<String> unlisted = new HashSet<>();
 
   private final List<String> crashes = new ArrayList<>();
-  private final Deque<FrameDelivered> merges = new ArrayDeque<>();
   private final Deque<JournalEvent> reads = new ArrayDeque<>();
   private final Map<String, Long> timerStarts = new HashMap<>();
   private final LinkChanges links = new LinkChanges();
@@ -96,13 +94,10 @@ public final class RecentEvents {
         timerStarts.remove(node);
         nodeChange = null;
       }
-      case JournalEvent.LinkFaultsChanged(_, var faults) -> {
+      case JournalEvent.LinkFaultsChanged _ -> {
         nodeChange = null;
         introduced = null;
         added.clear();
-        if (faults.isSevered()) {
-          merges.clear();
-        }
       }
       case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
@@ -157,10 +152,6 @@ public final class RecentEvents {
   }
 
   private void merged(FrameDelivered delivered) {
-    if (merges.size() == MAX_MERGES) {
-      merges.removeLast();
-    }
-    merges.addFirst(delivered);
     if (LatestUpdates.isExternalUpdate(delivered)) {
       updated();
     }
@@ -274,11 +265,6 @@ public final class RecentEvents {
   /// The step that was completed last.
   public Optional<JournalEvent.Stepped> step() {
     return Optional.ofNullable(step);
-  }
-
-  /// The last deliveries that changed a replica since a link was cut, newest first.
-  public List<FrameDelivered> merges() {
-    return List.copyOf(merges);
   }
 
   /// Whether the network has stayed the same since the latest update.

@@ -38,7 +38,6 @@ final class ClusterFold {
   private EnvironmentFold environment;
   private OperationFold operations;
   private Reachability reachability;
-  private @Nullable PartitionMerge partitionMerge;
   private @Nullable RequestFold requests;
   private @Nullable GossipFold gossip;
 
@@ -56,7 +55,6 @@ final class ClusterFold {
     environment = new EnvironmentFold(start.environment());
     operations = new OperationFold(start.operations());
     reachability = start.reachability();
-    partitionMerge = start.partitionMerge();
     requests = start.trackedRequests() == null ? null : new RequestFold(start.requests());
     gossip = start.trackedRounds() == null ? null : new GossipFold(start.rounds());
   }
@@ -76,7 +74,6 @@ final class ClusterFold {
         environment.environment(),
         operations.ledger(),
         reachability,
-        partitionMerge,
         requests == null ? null : requests.requests(),
         gossip == null ? null : gossip.rounds());
   }
@@ -194,7 +191,6 @@ final class ClusterFold {
               case CART, CUSTOM_COUNTER -> OperationLedger.EMPTY.withCart(CartLedger.EMPTY);
             });
     reachability = Reachability.EMPTY;
-    partitionMerge = null;
     requests = null;
     gossip = null;
   }
@@ -226,7 +222,6 @@ final class ClusterFold {
   }
 
   private void nodeStarted(JournalEvent.NodeStarted event) {
-    endPartitionMerge();
     var lost = operations.ledger().lineages().lostOf(event.node());
     if (event.isLocal() && nodes.nodes().isEmpty()) {
       operations.acknowledgeInitialState(event.state());
@@ -256,8 +251,6 @@ final class ClusterFold {
     environment.crashed(node, atNanos);
     links.clearTrees(node);
     reachability = reachability.withRunning(node, false);
-    partitionMerge =
-        reachability.groups().size() > 1 ? null : partitionMerge; // letters are reassigned
     updateLosses();
   }
 
@@ -291,11 +284,6 @@ final class ClusterFold {
       return;
     }
     operations.markSettled();
-    endPartitionMerge();
-    partitionMerge =
-        partitionMerge == null || !rule.type().hasHistory()
-            ? partitionMerge
-            : partitionMerge.after(event);
     boolean wasClicked = operations.hasPendingRequest(event.node());
     operations.applied(event, node.actor(), atNanos);
     nodes.changed(event.node(), event.after());
@@ -391,12 +379,6 @@ final class ClusterFold {
       case PnCounter _, WholeState _ -> {} // the state itself tells what the node has seen
     }
     if (changedState) {
-      // Drop the summary if only some sides have merged, or if the update is from outside.
-      var isBeyond =
-          partitionMerge != null
-              && nodes.isUnobserved(event.link().from())
-              && !nodes.covers(event.after());
-      partitionMerge = isBeyond || reachability.groups().size() > 1 ? null : partitionMerge;
       nodes.changed(to, event.after(), NodeActivityText.received(event.link().from()), atNanos);
       environment.stateChanged(to);
     } else if (event.reception() == Reception.BUFFERED) {
@@ -465,7 +447,6 @@ final class ClusterFold {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
   private void linkFaultsChanged(JournalEvent.LinkFaultsChanged event) {
     if (nodes.isExternalLink(event.link())) {
       links.attached(event.link());
@@ -473,25 +454,10 @@ final class ClusterFold {
     links.faultsChanged(event.link(), event.faults());
     var link = links.get(event.link());
     if (link != null) {
-      var before = reachability.groups();
       reachability = reachability.withLink(event.link(), link.isPassable());
-      var after = reachability.groups();
-      // Unless the nodes repair what they missed, the sides would be displayed forever.
-      var isRepaired =
-          rule.hasAntiEntropy() && bug() != InjectedBug.ADDITION && bug() != InjectedBug.SILENCE;
-      if (before != after && isRepaired) {
-        partitionMerge = PartitionMerge.next(partitionMerge, before, after, nodes);
-      }
       if (bug() != InjectedBug.NONE || nodes.isDown(event.link().from())) {
         updateLosses(); // a message on this link may have the only copy of an update
       }
-    }
-  }
-
-  /// Clears the `PartitionMerge` once all nodes agree, so that later events are not added to it.
-  private void endPartitionMerge() {
-    if (partitionMerge != null && NodeSnapshot.areAgreed(nodes.nodes().values())) {
-      partitionMerge = null;
     }
   }
 

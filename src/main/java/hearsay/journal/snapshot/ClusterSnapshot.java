@@ -44,7 +44,6 @@ import org.pcollections.PVector;
 /// @param nodes the nodes by name; crashed nodes are included, and removed nodes are not
 /// @param links the directed links of the topology, plus those to and from external nodes
 /// @param flights the frames that were sent and are not yet delivered or lost
-/// @param partitionMerge the merge that follows a healed partition, or null if there is none
 /// @param trackedRequests null until the first read or change of consistency; see [#requests]
 /// @param trackedRounds null until the nodes first gossip in rounds; see [#rounds]
 public record ClusterSnapshot(
@@ -61,7 +60,6 @@ public record ClusterSnapshot(
     Environment environment,
     OperationLedger operations,
     Reachability reachability,
-    @Nullable PartitionMerge partitionMerge,
     @Nullable Requests trackedRequests,
     @Nullable GossipRounds trackedRounds) {
 
@@ -82,7 +80,6 @@ public record ClusterSnapshot(
           Environment.NONE,
           OperationLedger.EMPTY,
           Reachability.EMPTY,
-          null,
           null,
           null);
 

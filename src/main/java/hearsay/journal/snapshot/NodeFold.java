@@ -319,11 +319,6 @@ final class NodeFold {
     return isExternal;
   }
 
-  /// Whether the local nodes together have every operation in the given state.
-  boolean covers(ReplicaState state) {
-    return PnOperations.join(localNodes()).covers(PnOperations.of(state));
-  }
-
   private static void merge(NodeDraft node, PnCounter entries) {
     if (isInferredFromEntries(node)) {
       node.state = node.state.history().merge(entries);

@@ -42,6 +42,7 @@ import hearsay.ui.model.narration.FirstHints;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
+import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.clock.ShownDiagram;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
@@ -791,7 +792,7 @@ public final class LabViewModel implements AutoCloseable {
     verdict.onFrame(result.map(narrated::replacedBy).orElse(narrated), showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;
-    isMerging = showing.snapshot().partitionMerge() != null && narrated.showsMerge();
+    isMerging = narrated.lineTopic() == Topic.MERGE_AFTER_HEAL && narrated.showsMerge();
     if (isMerging && !wasMerging) {
       captions.withdrawOutdated();
     }

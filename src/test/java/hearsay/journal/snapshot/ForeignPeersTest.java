@@ -15,6 +15,8 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.merge.MergeHistory;
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.util.List;
@@ -98,11 +100,16 @@ class ForeignPeersTest {
   void whatAStrangerCountsLaterIsNoPartOfTheSumOfAHeal() {
     story.cut("n2", ADA).cut("n1", "n2").click("n1", 1);
     story.heal("n1", "n2").heal("n2", "n1").tell("n1", "n2");
-    assertThat(story.snapshot().partitionMerge()).isNotNull();
+    assertThat(new MergeHistory(story.spread(1)).at(story.snapshot()).table()).isPresent();
 
     story.deliver(story.send(ADA, "n1", new Message.State(PnCounter.of(ACTOR, new Tally(5, 0)))));
 
-    assertThat(story.snapshot().partitionMerge()).isNull();
+    assertThat(
+            new MergeHistory(story.spread(1))
+                .at(story.snapshot())
+                .table()
+                .flatMap(MergeTable::result))
+        .isEmpty();
   }
 
   @Test

@@ -9,7 +9,6 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.Group;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -63,14 +62,10 @@ class SideNamesTest {
   }
 
   @Test
-  void joinedSidesHaveNoNameButTheirMergeHasBoth() {
+  void joinedSidesHaveNoName() {
     healAll();
 
-    var now = story.snapshot();
     assertThat(names("n1")).containsExactly("-");
-    assertThat(Objects.requireNonNull(now.partitionMerge()).sides())
-        .map(side -> SideNames.title(now, side))
-        .containsExactly("West", "East");
   }
 
   @Test

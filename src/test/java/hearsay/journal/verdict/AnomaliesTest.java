@@ -15,6 +15,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.story.Stories;
@@ -277,7 +278,7 @@ class AnomaliesTest {
 
   private void checkLostUpdates(AnomalyOracle oracle, Journal journal) {
     var end = journal.latest();
-    var named = Convergence.of(end).total().lost().values().stream();
+    var named = Convergence.of(end, Recovery.NONE).total().lost().values().stream();
 
     assertThat(named.mapToLong(it -> it.increments() + it.decrements()).sum())
         .isEqualTo(oracle.countLost());

@@ -8,6 +8,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.merge.Merges;
+import hearsay.journal.merge.Recovery;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.counter.Convergence;
 import java.util.Set;
@@ -123,7 +124,7 @@ class PendingTieTest {
     var now = story.snapshot();
     assertThat(StatusFollower.at(story.spread(1), now.position()).headline().kind().isWrong())
         .isFalse();
-    assertThat(Convergence.of(now).total().lost()).isEmpty();
+    assertThat(Convergence.of(now, Recovery.NONE).total().lost()).isEmpty();
     assertThat(VersionTie.of(now)).isEmpty();
     assertThat(Settling.isPlayedOut(now)).isFalse();
   }

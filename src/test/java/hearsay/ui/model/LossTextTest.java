@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Story;
+import hearsay.journal.merge.Recovery;
 import hearsay.ui.model.narration.counter.Convergence;
 import java.util.List;
 import java.util.Set;
@@ -45,7 +46,7 @@ class LossTextTest {
   void whatTheOnlyNodeTookAlongIsNamed() {
     var story = Story.of(Rule.PN, "n1").click("n1", 1).crash("n1");
 
-    assertThat(Convergence.of(story.snapshot()).wording().detail())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().detail())
         .endsWith(LAB.text("verdict.lost", LAB.text("verdict.lost.of", "+1", "n1")));
   }
 
@@ -55,8 +56,9 @@ class LossTextTest {
         Story.of(Rule.VERSIONED, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
 
     List.of("n1", "n2", "n3").forEach(node -> story.click(node, 1));
+    story.tell("n1", "n2").tell("n2", "n1");
 
-    assertThat(Convergence.of(story.snapshot()).wording().detail())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().detail())
         .isEqualTo(
             LAB.text("verdict.total", 3)
                 + " · "

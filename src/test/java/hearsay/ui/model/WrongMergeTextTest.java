@@ -18,7 +18,9 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.verdict.Verdict;
+import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.UpdateSummaryTest;
+import hearsay.ui.model.narration.claim.ClusterClaim;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +76,11 @@ class WrongMergeTextTest {
     var story =
         three(InjectedBug.SILENCE).partition(Set.of("n1", "n2"), Set.of("n3")).click("n1", 1);
 
-    assertThat(story.heal("n2", "n3").heal("n3", "n2").snapshot().partitionMerge()).isNull();
+    story.heal("n2", "n3").heal("n3", "n2");
+
+    var status = StatusFollower.at(story.spread(1), story.snapshot().position());
+    assertThat(status.line().orElseThrow().text())
+        .doesNotContain(new ClusterClaim.Reconnected().text());
   }
 
   @Test

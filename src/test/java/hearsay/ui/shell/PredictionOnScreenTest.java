@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.merge.Recovery;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Phase;
@@ -119,7 +120,7 @@ class PredictionOnScreenTest {
                     .verdictProperty()
                     .get()
                     .text()
-                    .equals(Convergence.of(lab.now()).wording().text())
+                    .equals(Convergence.of(lab.now(), Recovery.NONE).wording().text())
                 && !lab.text("#disk-n1").isEmpty());
   }
 

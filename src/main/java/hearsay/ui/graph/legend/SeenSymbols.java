@@ -4,6 +4,7 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipCall.Progress;
 import hearsay.ui.model.pulse.ShownMessages;
@@ -34,6 +35,7 @@ public final class SeenSymbols {
 
   private final Map<Symbol, Long> firstPositions = new EnumMap<>(Symbol.class);
   private @Nullable Journal examined;
+  private @Nullable MergeHistory merges;
   private long next;
 
   /// Returns the symbols that have occurred, except those of messages that are now hidden.
@@ -45,7 +47,9 @@ public final class SeenSymbols {
     if (now.rounds().calls().values().stream().anyMatch(it -> it.call() == Progress.LOST)) {
       symbols.add(Symbol.LOST); // a call on a cut link is marked, although it was never sent
     }
-    if (!shown.crossLinks(now) || (now.isManual() && !shown.hasDigests())) {
+    merges = MergeHistory.of(journal, merges);
+    if (!shown.crossLinks(now, merges.at(now).exists())
+        || (now.isManual() && !shown.hasDigests())) {
       symbols.remove(Symbol.REDUNDANT);
     }
     return symbols;

@@ -78,7 +78,7 @@ public final class FirstHints {
     var isTwoWay = now.groups().stream().allMatch(it -> it.reachableFrom().isEmpty());
     var staysApart = isSplit && ((isTwoWay && situation.recent().isUpdateNewer()) || isAtRest(now));
     endIf(Hint.DIVERGE, cuts > 0 && staysApart && !now.isAgreed());
-    endIf(Hint.HEAL, isFollowed(Hint.DIVERGE) && !isSplit && now.partitionMerge() != null);
+    endIf(Hint.HEAL, isFollowed(Hint.DIVERGE) && !isSplit && situation.recovery().exists());
   }
 
   /// Whether the cluster would behave as the hints promise.

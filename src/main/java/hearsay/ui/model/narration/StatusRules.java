@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static hearsay.ui.model.narration.claim.Claim.when;
 
+import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.recent.LinkChanges;
@@ -247,7 +248,7 @@ final class StatusRules {
   private Optional<Claim> claim(Topic topic, Claim headline) {
     var isSound = kind == Kind.CONVERGED || kind == Kind.IN_PROGRESS;
     var isPartitioned = kind == Kind.PARTITIONED && now.groups().size() > 1;
-    var isHealed = now.partitionMerge() != null && now.groups().size() == 1;
+    var isHealed = isMerging() && now.groups().size() == 1;
     return switch (topic) {
       case LESSON_HARM -> audience.harm().map(ClusterClaim.LessonHarm::new);
       case ORDERING, HEALED, UNCONFIRMED_LOSS, DETAILS -> data.claim(topic);
@@ -309,6 +310,15 @@ final class StatusRules {
     };
   }
 
+  /// Whether healed sides merge their states, or have just done so.
+  private boolean isMerging() {
+    var bug = now.environment().bug();
+    return situation.recovery().exists()
+        && now.rule().hasAntiEntropy()
+        && bug != InjectedBug.ADDITION
+        && bug != InjectedBug.SILENCE;
+  }
+
   /// Why a node is still behind matters more than what a message did at another node.
   private boolean isWaitExplained() {
     return SpreadNarrator.dependsOnAntiEntropy(situation)
@@ -340,7 +350,7 @@ final class StatusRules {
   /// The merge of two sides matters more, and so does the outcome under any rule but the built-in
   /// counters. The deliveries of an update that is still spreading do not.
   private boolean yieldsToMerge(LinkClaim change) {
-    var joinsSides = isHeal(change) && (now.partitionMerge() != null || change.isPartitioned());
+    var joinsSides = isHeal(change) && (isMerging() || change.isPartitioned());
     var isOutcome = !now.rule().isStateBasedCounter() && kind != Kind.IN_PROGRESS;
     return (joinsSides || isOutcome)
         && (recent.links().isMergeNewer() || hasArrival)

@@ -68,8 +68,7 @@ public record ShownMessages(
 
   /// Whether routine messages get all the way to their receivers, and so belong in the legend. In a
   /// catch-up of one hop they do not, but that after a heal begins with digests.
-  public boolean crossLinks(ClusterSnapshot now) {
-    var isHealed = now.partitionMerge() != null;
+  public boolean crossLinks(ClusterSnapshot now, boolean isHealed) {
     var hopNanos = now.hopNanos() * now.clockRate();
     return isAll
         || catchUps.values().stream()

@@ -20,6 +20,7 @@ import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.model.narration.claim.PartitionStatus;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -170,7 +171,7 @@ class SidesPictureTest {
   void healedSidesKeepTheirNamesAndShowHowTheirValuesChange() {
     var story = "nodes 5; split West: n1 n4 n5 | East: n2 n3; manual off; n1+1; n2+2; manual on";
 
-    var picture = healing(story + "; heal all; n2>n1");
+    var picture = healing(story + "; heal all; n2>n1; n2>n4; n2>n5");
 
     assertThat(picture.islands())
         .map(it -> it.heading().sentence())
@@ -189,6 +190,22 @@ class SidesPictureTest {
   }
 
   @Test
+  void aSideHasItsNewValueOnlyOnceAllItsNodesShowIt() {
+    var story = Story.of(Rule.PN, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
+    var before = story.click("n3", 2).snapshot();
+    var partly = Merges.healAll(story).tell("n3", "n1").snapshot();
+    var fully = story.tell("n3", "n2").snapshot();
+
+    var first =
+        SideHeading.ofSides(ShownSides.joined(before, partly).orElseThrow(), Lag.of(partly));
+    var then = SideHeading.ofSides(ShownSides.joined(before, fully).orElseThrow(), Lag.of(fully));
+
+    assertThat(first.get(0).sentence()).endsWith("0 → …");
+    assertThat(then.get(0).value()).isEqualTo("2");
+    assertThat(then.get(0).notes()).hasSize(1);
+  }
+
+  @Test
   void inATieNeitherSideHasGotAnything() {
     var story = Story.of(Rule.VERSIONED, "n1", "n2").cut("n1", "n2").click("n1", 1).click("n2", 1);
     var before = story.snapshot();
@@ -201,9 +218,11 @@ class SidesPictureTest {
 
   @Test
   void theBarGivesNoLetterToSidesThatAreStillMerging() {
-    var now = PlayedStory.of("nodes 3; split n1 | n2 | n3; n1+1; heal n1-n2").latest();
+    var journal = PlayedStory.of("nodes 3; split n1 | n2 | n3; n1+1; heal n1-n2");
+    var now = journal.latest();
 
-    assertThat(PartitionStatus.of(now)).contains(LAB.text("verdict.side.joined"));
+    assertThat(PartitionStatus.of(now, new MergeHistory(journal).at(now)))
+        .contains(LAB.text("verdict.side.joined"));
   }
 
   @Test

@@ -9,6 +9,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -20,13 +21,12 @@ import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.claim.VerdictText.Tone;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterClaim;
-import hearsay.ui.model.narration.counter.MergeText;
 import hearsay.ui.model.narration.custom.CustomClaim;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.operations.OperationClaim;
 import hearsay.ui.model.narration.rounds.RoundClaim;
 import java.math.BigInteger;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +40,6 @@ final class ClaimChecker {
   private static final Pattern NODE = Pattern.compile("\\bn\\d+");
 
   private final Map<Long, JournalEntry> requests = new HashMap<>();
-  private final List<JournalEvent.FrameDelivered> deliveries = new ArrayList<>();
   private Consistency level = Consistency.EVENTUAL;
   private long levelChangedAt = -1;
   private long networkChangedAt = -1;
@@ -70,7 +69,6 @@ final class ClaimChecker {
         stepBeganAt = begin;
         changeBeganAt = step instanceof Step.Read ? changeBeganAt : begin;
       }
-      case JournalEvent.FrameDelivered delivery -> deliveries.add(delivery);
       case JournalEvent.OperationsApplied _ -> updatedAt = entry.position();
       case JournalEvent.ConsistencyChanged(var changed) when !changed.equals(level) -> {
         level = changed;
@@ -262,19 +260,11 @@ final class ClaimChecker {
     }
   }
 
-  private void check(MergeText.Maximum term, ClusterSnapshot now) {
-    assertThat(term.own()).isLessThan(term.received());
-    assertThat(states(now)).allMatch(state -> count(state, term) == term.received());
-    assertThat(deliveries)
-        .anyMatch(
-            it ->
-                count(PnOperations.of(it.before()), term) == term.own()
-                    && count(PnOperations.of(it.after()), term) == term.received());
-  }
-
-  private static long count(PnCounter state, MergeText.Maximum term) {
-    var tally = state.tally(term.entry().actor());
-    return term.isDecrements() ? tally.decrements() : tally.increments();
+  private static void check(MergeTable.Column term, ClusterSnapshot now) {
+    assertThat(term.differs()).isTrue();
+    assertThat(now.isAgreed()).isTrue();
+    assertThat(Collections.max(term.counts()))
+        .isLessThanOrEqualTo(now.running().getFirst().state().version());
   }
 
   private long count(boolean isRead, ClientRequest.Status status) {

@@ -20,11 +20,7 @@ class CrowdStoryTest {
       IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
 
   @ParameterizedTest
-  @CsvSource({
-    "PN, story.concurrent, story.count",
-    // Equal versions: it is certain at once that only one can stay.
-    "VERSIONED, story.lost.some, story.lost.some"
-  })
+  @CsvSource({"PN, story.concurrent, story.count", "VERSIONED, story.concurrent, story.lost.some"})
   void clicksThatWereFiredTogetherAreToldToTheirEnd(Rule rule, String first, String end) {
     var story = Story.of(rule, NODES.toArray(String[]::new));
     NODES.forEach(
@@ -32,8 +28,9 @@ class CrowdStoryTest {
     NODES.forEach(node -> story.applied(node, 1));
     assertThat(told(story)).isEqualTo(LAB.text(first, LAB.text("story.many")));
 
-    NODES.subList(1, 40).forEach(node -> story.tell(node, "n1"));
-    NODES.subList(1, 40).forEach(node -> story.tell("n1", node));
+    for (var from : NODES) {
+      NODES.stream().filter(to -> !to.equals(from)).forEach(to -> story.tell(from, to));
+    }
 
     assertThat(told(story)).isEqualTo(LAB.text(end, LAB.text("story.many"), 40));
   }

@@ -12,6 +12,7 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.spread.SpreadNarrator;
@@ -71,6 +72,7 @@ class ExternalBridgeTest {
 
   private void assertStatus(String key) {
     var sides = LAB.text("verdict.side", "A", 1) + ", " + LAB.text("verdict.side", "B", 0);
-    assertThat(Convergence.of(story.snapshot()).wording().text()).isEqualTo(LAB.text(key, sides));
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().text())
+        .isEqualTo(LAB.text(key, sides));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
+import hearsay.journal.merge.Recovery;
 import hearsay.ui.model.narration.claim.PartitionStatus;
 import hearsay.ui.model.narration.counter.Convergence;
 import java.util.Set;
@@ -20,12 +21,12 @@ class PartitionStatusTest {
     var sideB = ", " + LAB.text("verdict.side", "B", 2);
 
     story.click("n1", 3).click("n3", 2);
-    assertThat(PartitionStatus.of(story.snapshot()))
+    assertThat(PartitionStatus.of(story.snapshot(), Recovery.NONE))
         .isEqualTo(
             LAB.text("verdict.partitioned", LAB.text("verdict.side.range", "A", 0, 3) + sideB));
 
     story.tell("n1", "n2");
-    assertThat(Convergence.of(story.snapshot()).wording().text())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().text())
         .isEqualTo(LAB.text("verdict.partitioned", LAB.text("verdict.side", "A", 3) + sideB));
   }
 
@@ -38,7 +39,7 @@ class PartitionStatusTest {
         .cut("n3", "n4")
         .click("n1", 1);
 
-    assertThat(Convergence.of(story.snapshot()).wording().text())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().text())
         .isEqualTo(LAB.text("verdict.partitioned.many", 4));
   }
 }

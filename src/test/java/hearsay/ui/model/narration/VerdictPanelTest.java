@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.merge.Recovery;
 import hearsay.ui.model.narration.counter.Convergence;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -19,7 +20,7 @@ class VerdictPanelTest {
 
     story.click("n1", 1).click("n3", 1).remove("n3");
 
-    assertThat(Convergence.of(story.snapshot()).wording().detail())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().detail())
         .contains(LAB.text("verdict.lost", LAB.text("verdict.lost.of", "+1", "n3")));
   }
 
@@ -36,7 +37,7 @@ class VerdictPanelTest {
     nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
     nodes.subList(1, 20).forEach(node -> story.tell("n1", node));
 
-    assertThat(Convergence.of(story.snapshot()).wording().detail())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().detail())
         .isEqualTo(LAB.text("verdict.total", 40) + " · " + LAB.text("verdict.mean", 10));
   }
 }

@@ -16,6 +16,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.counter.Convergence;
@@ -52,7 +53,7 @@ class VerdictTextTest {
   void whatWasAcknowledgedIsOfThisProcessAloneAlsoOnceAForeignNodeHasLeft() {
     var ada = "127.0.0.1:7001";
     var story = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
-    assertThat(Convergence.of(story.snapshot()).wording().detail())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().detail())
         .endsWith(LAB.text("verdict.total", 1));
 
     var address = new PeerAddress("127.0.0.1", 7001);
@@ -63,7 +64,7 @@ class VerdictTextTest {
     story.happens(new JournalEvent.NodeRemoved(ada));
 
     assertThat(story.snapshot().nodes()).hasSize(2);
-    assertThat(Convergence.of(story.snapshot()).wording().detail())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().detail())
         .endsWith(LAB.text("verdict.total.here", 1));
   }
 
@@ -254,7 +255,7 @@ class VerdictTextTest {
       story.click("n1", 1);
     }
 
-    assertThat(Convergence.of(story.crash("n1").snapshot()).wording().detail())
+    assertThat(Convergence.of(story.crash("n1").snapshot(), Recovery.NONE).wording().detail())
         .isEqualTo(LAB.text(key, argument, 1));
   }
 }

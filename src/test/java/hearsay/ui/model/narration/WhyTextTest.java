@@ -18,6 +18,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.format.JournalTimes;
@@ -326,7 +327,7 @@ class WhyTextTest {
 
     story.click("n1", 1).tell("n1", "n2").crash("n1");
 
-    assertThat(Convergence.of(story.snapshot()).wording().text())
+    assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().text())
         .endsWith(LAB.text("verdict.silent"));
     assertThat(lines(story).getLast()).startsWith(LAB.text("why.down.silent", "n1"));
   }

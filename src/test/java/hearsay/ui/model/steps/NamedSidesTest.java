@@ -7,6 +7,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.text.SideNames;
 import hearsay.journal.text.StepText;
@@ -96,7 +97,7 @@ class NamedSidesTest {
     take(SPLIT);
     user.increment("n3");
 
-    assertThat(PartitionStatus.of(user.lab.now())).contains("West", "East");
+    assertThat(PartitionStatus.of(user.lab.now(), Recovery.NONE)).contains("West", "East");
     assertThat(((Verdict.Partitioned) Verdict.of(user.lab.now())).missing())
         .singleElement()
         .asString()

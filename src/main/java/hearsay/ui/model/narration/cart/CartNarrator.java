@@ -57,7 +57,7 @@ public final class CartNarrator implements DataNarrator {
     wording =
         VerdictText.of(verdict, detail())
             .withHeadline(headline())
-            .withPartition(now)
+            .withPartition(now, situation.recovery())
             .withJoining(joining());
   }
 

@@ -5,6 +5,8 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.Recovery;
+import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.Group;
@@ -24,7 +26,7 @@ public final class PartitionStatus {
   private PartitionStatus() {}
 
   /// Describes each side of a network partition. The cluster must have at least two sides.
-  public static String of(ClusterSnapshot snapshot) {
+  public static String of(ClusterSnapshot snapshot, Recovery recovery) {
     var sides = snapshot.groups();
     var isUnknown = snapshot.external().mayBridge();
     if (sides.size() > MAX_LISTED_SIDES) {
@@ -34,18 +36,17 @@ public final class PartitionStatus {
     var parts =
         sides.stream()
             .sorted(Comparator.comparingInt(Group::index))
-            .map(side -> describe(side, snapshot))
+            .map(side -> describe(side, name(side, snapshot, recovery), snapshot))
             .toList();
     return TEXTS.get(
         isUnknown ? "verdict.bridged" : "verdict.partitioned", String.join(", ", parts));
   }
 
-  private static String describe(Group side, ClusterSnapshot snapshot) {
+  private static String describe(Group side, String name, ClusterSnapshot snapshot) {
     var states =
         side.members().stream()
-            .flatMap(name -> snapshot.node(name).stream())
+            .flatMap(member -> snapshot.node(member).stream())
             .map(NodeSnapshot::state);
-    var name = name(side, snapshot);
     return switch (snapshot.rule().type()) {
       case PN, VERSIONED, CUSTOM_COUNTER -> describeCounters(name, states);
       case CART -> describeCarts(name, states);
@@ -54,14 +55,12 @@ public final class PartitionStatus {
 
   /// Sides that have joined keep their islands until they agree, so a letter would name only a
   /// part.
-  private static String name(Group side, ClusterSnapshot snapshot) {
-    var merge = snapshot.partitionMerge();
-    var hasJoined =
-        merge != null
-            && merge.sides().stream().filter(it -> side.members().containsAll(it.members())).count()
-                > 1;
-    var nodes = side.members().stream().flatMap(name -> snapshot.node(name).stream());
-    return hasJoined && nodes.map(node -> node.state().hash()).distinct().count() > 1
+  private static String name(Group side, ClusterSnapshot snapshot, Recovery recovery) {
+    return recovery
+            .apart()
+            .flatMap(before -> ShownSides.joined(before, snapshot))
+            .filter(it -> it.joinedIn().containsValue(side))
+            .isPresent()
         ? TEXTS.get("verdict.side.joined")
         : SideNames.brief(snapshot, side);
   }

@@ -6,6 +6,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import java.math.BigInteger;
@@ -190,15 +191,16 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
   /// Describes the sides of a partition. If all local nodes are connected, the text names the links
   /// to heal instead. Those links either lead to external nodes, or are needed because the nodes do
   /// not forward updates.
-  public VerdictText withPartition(ClusterSnapshot snapshot) {
+  public VerdictText withPartition(ClusterSnapshot snapshot, Recovery recovery) {
     if (kind == Kind.CONVERGED
         && snapshot.groups().size() > 1
         && !snapshot.external().mayBridge()) {
       var agreed = TEXTS.get("verdict.partitioned.agreed");
-      return new VerdictText(Kind.PARTITIONED, PartitionStatus.of(snapshot), agreed, heal);
+      return new VerdictText(
+          Kind.PARTITIONED, PartitionStatus.of(snapshot, recovery), agreed, heal);
     }
     if (kind == Kind.PARTITIONED && snapshot.groups().size() > 1) {
-      return new VerdictText(kind, PartitionStatus.of(snapshot), detail, heal);
+      return new VerdictText(kind, PartitionStatus.of(snapshot, recovery), detail, heal);
     }
     if (heal.isEmpty()) {
       return kind == Kind.PARTITIONED && snapshot.environment().bug() == InjectedBug.SILENCE

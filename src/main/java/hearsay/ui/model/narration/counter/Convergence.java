@@ -2,6 +2,7 @@ package hearsay.ui.model.narration.counter;
 
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.Recovery;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -32,7 +33,7 @@ public record Convergence(
     List<String> concerned)
     implements CounterClaim {
 
-  public static Convergence of(ClusterSnapshot now) {
+  public static Convergence of(ClusterSnapshot now, Recovery recovery) {
     var unconfirmed = Anomalies.unconfirmedLost(now);
     var gone = PnOperations.sum(unconfirmed);
     var total =
@@ -46,7 +47,7 @@ public record Convergence(
     var wording =
         VerdictText.of(
                 verdict, total.increments(), total.decrements(), total.lost(), total.isAlone())
-            .withPartition(now)
+            .withPartition(now, recovery)
             .unlessOutranked(verdict, now)
             .withRemovals(verdict, now.nodes().keySet())
             .withMean(verdict, now)

@@ -5,6 +5,7 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.Kind;
@@ -67,8 +68,8 @@ public sealed interface CounterClaim extends Claim
     }
   }
 
-  /// Entries that the merge after a healed partition has raised.
-  record Maxima(List<MergeText.Maximum> terms) implements CounterClaim {}
+  /// The columns of a heal's table in which the sides differed.
+  record Maxima(List<Column> terms) implements CounterClaim {}
 
   /// Several nodes have written the highest version, so no state has won.
   record Tied(VersionTie tie) implements CounterClaim {}
@@ -92,7 +93,8 @@ public sealed interface CounterClaim extends Claim
       case UnconfirmedLost(var updates) ->
           texts.get("status.unconfirmed", VerdictText.byNodeText(updates));
       case Merged(_, var wording) -> wording;
-      case Maxima(var terms) -> texts.get("merge.rule", MergeText.listed(terms));
+      case Maxima(var terms) ->
+          texts.get("merge.rule", MergeText.listed(terms.stream().map(Column::formula).toList()));
       case Tied(var tie) ->
           texts.get(
               "merge.tied",
@@ -109,7 +111,7 @@ public sealed interface CounterClaim extends Claim
       case Explained(var convergence) -> convergence.concerned();
       case Total total -> Mentions.listed(total.lost().keySet());
       case UnconfirmedLost(var updates) -> Mentions.listed(updates.keySet());
-      case Maxima(var terms) -> MergeText.owners(terms);
+      case Maxima(var terms) -> MergeText.named(terms.stream().map(Column::owner));
       case Tied(var tie) -> Mentions.named(tie.writers().keySet());
       case Arrival(_, var wording) -> wording.nodes();
       case Invitation _, Replicated _, TcpServers _, Setup _, Merged _ -> List.of();

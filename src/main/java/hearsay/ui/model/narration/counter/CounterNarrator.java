@@ -5,6 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent.NodeStarted;
+import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
@@ -39,15 +40,17 @@ public final class CounterNarrator implements DataNarrator {
     now = situation.now();
     var canCatchUp = now.rule().hasAntiEntropy() && !now.rounds().isOn();
     convergence =
-        Convergence.of(now).withJoining(canCatchUp ? situation.recent().joining(now) : List.of());
+        Convergence.of(now, situation.recovery())
+            .withJoining(canCatchUp ? situation.recent().joining(now) : List.of());
     merged =
-        now.running().isEmpty()
-            ? Optional.empty()
-            : MergeText.headline(now)
-                .map(
-                    text ->
-                        new CounterClaim.Merged(
-                            RuleValue.number(now.running().getFirst().state()), text));
+        situation
+            .recovery()
+            .table()
+            .flatMap(table -> MergeText.headline(table, now))
+            .map(
+                text ->
+                    new CounterClaim.Merged(
+                        RuleValue.number(now.running().getFirst().state()), text));
   }
 
   @Override
@@ -107,7 +110,10 @@ public final class CounterNarrator implements DataNarrator {
     }
     if (merged.isPresent() && situation.recent().nodeChange().isEmpty()) {
       return hasEntries
-          ? Optional.of(MergeText.maxima(situation.recent().merges(), now))
+          ? situation
+              .recovery()
+              .table()
+              .map(table -> table.columns().stream().filter(Column::differs).toList())
               .filter(terms -> !terms.isEmpty())
               .map(CounterClaim.Maxima::new)
           : delivered().or(() -> merged);

@@ -13,18 +13,17 @@ import hearsay.journal.description.Entry;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.narration.claim.RuleValue;
 import hearsay.ui.model.narration.claim.UpdateSummary;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /// Spells out the arithmetic of a counter's merge, with the figures that the node cards show.
 public final class MergeText {
@@ -36,7 +35,7 @@ public final class MergeText {
   private MergeText() {}
 
   /// One term of a merge: a replica's `own` count for an entry, and the count that it `received`.
-  public record Maximum(Entry entry, boolean isDecrements, long own, long received) {
+  private record Maximum(Entry entry, boolean isDecrements, long own, long received) {
     String text() {
       // Digit grouping would make the comma between the arguments ambiguous.
       var formula = "max(" + own + ", " + received + ") = " + Math.max(own, received);
@@ -45,58 +44,41 @@ public final class MergeText {
     }
   }
 
-  /// Finds the first few entries of the agreed state that the deliveries raised to their counts.
-  static List<Maximum> maxima(List<FrameDelivered> deliveries, ClusterSnapshot now) {
-    var agreed = PnOperations.of(now.running().getFirst().state());
-    return Replicas.of(now).entries(agreed).stream()
-        .flatMap(
-            entry ->
-                deliveries.stream()
-                    .filter(it -> tally(it.after(), entry).equals(tally(agreed, entry)))
-                    .flatMap(it -> terms(entry, tally(it.before(), entry), true).stream())
-                    .limit(1))
-        .limit(MAX_TERMS)
-        .toList();
+  /// Lists the first few terms, and counts the others.
+  static String listed(List<String> terms) {
+    var first = String.join("; ", terms.subList(0, Math.min(MAX_TERMS, terms.size())));
+    return terms.size() > MAX_TERMS
+        ? TEXTS.get("merge.more", first, terms.size() - MAX_TERMS)
+        : first;
   }
 
-  private static Tally tally(ReplicaState state, Entry entry) {
-    return PnOperations.of(state).tally(entry.actor());
+  /// Returns the nodes that [#listed] names, given the owner of each term.
+  static List<String> named(Stream<String> owners) {
+    return owners.limit(MAX_TERMS).filter(it -> !it.isEmpty()).distinct().toList();
   }
 
-  static String listed(List<Maximum> terms) {
-    return terms.stream().limit(MAX_TERMS).map(Maximum::text).collect(Collectors.joining("; "));
-  }
-
-  /// Returns the nodes whose entries [#listed] names.
-  static List<String> owners(List<Maximum> terms) {
-    return terms.stream().limit(MAX_TERMS).map(it -> it.entry().actor().name()).distinct().toList();
-  }
-
-  /// Returns the sum of the merged entries once the nodes agree after a healed partition. For a
-  /// versioned counter that has lost updates, names the version that won instead, if one did.
-  public static Optional<String> headline(ClusterSnapshot now) {
-    var merge = now.partitionMerge();
-    if (merge == null || now.groups().size() != 1 || !hasCorrectMerge(now) || !now.isAgreed()) {
+  /// Returns the sum in a heal's table once all nodes agree on it. For a versioned counter that has
+  /// lost updates, names the version that won instead, if one did.
+  static Optional<String> headline(MergeTable table, ClusterSnapshot now) {
+    if (table.result().isEmpty()
+        || now.groups().size() != 1
+        || !hasCorrectMerge(now)
+        || !now.isAgreed()) {
       return Optional.empty();
     }
     var state = now.running().getFirst().state();
     return switch (state) {
-      case PnCounter counter ->
-          merge.contributions().isEmpty() ? Optional.empty() : Optional.of(merged(counter, now));
+      case PnCounter counter -> Optional.of(merged(table, counter, now));
       case VersionedCounter _ ->
-          Verdict.of(now) instanceof Verdict.AgreeButWrong && VersionTie.of(now).isEmpty()
+          Verdict.shown(now) instanceof Verdict.AgreeButWrong && VersionTie.of(now).isEmpty()
               ? Optional.of(TEXTS.get("merge.won", state.version().toString()))
               : Optional.empty();
       case CartState _, CustomCounterState _ -> Optional.empty();
     };
   }
 
-  private static String merged(PnCounter state, ClusterSnapshot now) {
-    var total = NodeNames.number(state.value());
-    var merged =
-        state.size() > Replicas.MAX_ROW_ENTRIES
-            ? TEXTS.get("merge.many", state.size(), total)
-            : sum(Replicas.of(now).entries(state), total);
+  private static String merged(MergeTable table, PnCounter state, ClusterSnapshot now) {
+    var merged = TEXTS.get(table.columns().size() > 1 ? "merge.sum" : "merge.single", table.sum());
     var updates = now.operations();
     var isComplete =
         now.external().isAllLocal()
@@ -134,18 +116,15 @@ public final class MergeText {
     for (var entry : Replicas.of(now).entries(carried)) {
       terms.addAll(terms(entry, before.tally(entry.actor()), isChange));
     }
-    var listed = listed(terms);
-    var all =
-        terms.size() > MAX_TERMS
-            ? TEXTS.get("merge.more", listed, terms.size() - MAX_TERMS)
-            : listed;
+    var all = listed(terms.stream().map(Maximum::text).toList());
+    var owners = named(terms.stream().map(it -> it.entry().actor().name()));
     return terms.isEmpty()
         ? Optional.empty()
         : Optional.of(
             UpdateSummary.sentence(
                 isChange ? "merge.changed" : "merge.redundant",
                 receiver,
-                new UpdateSummary(all, owners(terms))));
+                new UpdateSummary(all, owners)));
   }
 
   private static boolean hasCorrectMerge(ClusterSnapshot now) {
@@ -168,22 +147,5 @@ public final class MergeText {
   private static String pair(ReplicaState state) {
     return TEXTS.get(
         "merge.pair", state.version().toString(), NodeNames.number(RuleValue.number(state)));
-  }
-
-  private static String sum(List<Entry> entries, String total) {
-    var figures =
-        entries.stream()
-            .flatMapToLong(entry -> LongStream.of(entry.increments(), -entry.decrements()))
-            .filter(figure -> figure != 0)
-            .mapToObj(BigInteger::valueOf)
-            .toList();
-    if (figures.size() < 2) {
-      return TEXTS.get("merge.single", total);
-    }
-    var sum = new StringBuilder(NodeNames.number(figures.getFirst()));
-    for (var figure : figures.subList(1, figures.size())) {
-      sum.append(figure.signum() < 0 ? " − " : " + ").append(NodeNames.number(figure.abs()));
-    }
-    return TEXTS.get("merge.sum", sum + " = " + total);
   }
 }
