@@ -50,7 +50,7 @@ record VersionedChapter(TourDriver driver) {
   }
 
   private static boolean isOneOfTwoLost(ClusterSnapshot now) {
-    return Verdict.of(now) instanceof Verdict.AgreeButWrong wrong
+    return Verdict.shown(now) instanceof Verdict.AgreeButWrong wrong
         && wrong.value().intValueExact() == 1
         && wrong.acknowledged().intValueExact() == 2;
   }
@@ -62,6 +62,6 @@ record VersionedChapter(TourDriver driver) {
     driver.checkAndCapture(
         "11-part0-stuck",
         "applied +1 on n1 and −1 on n3 concurrently",
-        now -> Verdict.of(now) instanceof Verdict.Stuck && TourDriver.isSameVersion(now));
+        now -> Verdict.shown(now) instanceof Verdict.Stuck && TourDriver.isSameVersion(now));
   }
 }

@@ -128,17 +128,12 @@ public record CardMarks(
 
   private static void collect(JournalEntry entry, Map<String, ReplicaState> earlier) {
     if (entry.event() instanceof JournalEvent.OperationsApplied update) {
-      earlier.merge(update.node(), update.before(), CardMarks::baseline);
+      earlier.putIfAbsent(update.node(), update.before());
     } else if (entry.event() instanceof JournalEvent.FrameDelivered delivery
         && !delivery.before().equals(delivery.after())) {
-      earlier.merge(delivery.link().to(), delivery.before(), CardMarks::baseline);
+      earlier.putIfAbsent(delivery.link().to(), delivery.before());
     } else if (entry.event() instanceof JournalEvent.NodeStarted start) {
       earlier.remove(start.node());
     }
-  }
-
-  /// A versioned counter shows the last pair overwritten. Other types show all recent changes.
-  private static ReplicaState baseline(ReplicaState older, ReplicaState newer) {
-    return older.rule().type().hasHistory() ? older : newer;
   }
 }

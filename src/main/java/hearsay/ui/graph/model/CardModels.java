@@ -204,31 +204,14 @@ public final class CardModels {
         : new CardLine(tie.correction(), CardModel.LineKind.WARNING);
   }
 
+  /// Explains a node's new, unused entry.
   private static CardLine withStateNote(
       CardLine line, NodeSnapshot node, Replicas replicas, CardMarks marks) {
     var isFree = line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE;
-    return isFree && !marks.isStateHidden() ? stateNote(node, replicas, marks).orElse(line) : line;
-  }
-
-  /// Names the pair that a message has just overwritten, or explains a node's new, unused entry.
-  private static Optional<CardLine> stateNote(
-      NodeSnapshot node, Replicas replicas, CardMarks marks) {
-    var note = "";
-    var earlier = marks.earlierStates().get(node.name());
-    if (earlier != null && !node.updatedBy().isEmpty()) {
-      note =
-          switch (earlier) {
-            case VersionedCounter old ->
-                STATE.get("replaced", NumberText.of(old.version()), NumberText.of(old.value()));
-            case PnCounter _, CartState _, CustomCounterState _ -> "";
-          };
-    }
-    if (note.isEmpty() && node.isRunning() && replicas.isUnusedAfterRestart(node)) {
-      note = STATE.get("restarted", replicas.label(node.actor()), node.name());
-    }
-    return note.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new CardLine(note, CardModel.LineKind.EVENT));
+    return isFree && !marks.isStateHidden() && node.isRunning() && replicas.isUnusedAfterRestart(node)
+        ? new CardLine(
+            STATE.get("restarted", replicas.label(node.actor()), node.name()), CardModel.LineKind.EVENT)
+        : line;
   }
 
   private static CardLine line(
@@ -277,10 +260,13 @@ public final class CardModels {
         : new CardLine(happening, kindOf(node.activity()));
   }
 
+  /// A click or a message that lands is seen, and needs no line.
   private static CardModel.LineKind kindOf(Detail activity) {
     return activity.hasKey("card.clicked")
             || activity.hasKey("card.counted")
             || activity.hasKey("card.heard")
+            || activity.hasKey("card.buffered")
+            || activity.hasKey("card.refused.version")
         ? CardModel.LineKind.CHANGE
         : CardModel.LineKind.EVENT;
   }

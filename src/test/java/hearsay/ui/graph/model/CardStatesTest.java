@@ -127,7 +127,7 @@ class CardStatesTest {
   }
 
   @Test
-  void versionedCardNamesTheOverwrittenPairInsteadOfRepeatingItsOwn() {
+  void versionedCardDoesNotRepeatItsPair() {
     var versioned = Story.of(Rule.VERSIONED, names(2)).click("n1", 1);
     versioned.click("n2", 1).click("n2", -1);
     assertThat(card(versioned, "n2").slices()).containsExactly(new Slice(Cell.NEUTRAL, 0, 1));
@@ -136,7 +136,6 @@ class CardStatesTest {
 
     assertThat(card.version()).isEqualTo("v2");
     assertThat(card.content().state()).isEmpty();
-    assertThat(card.line()).isEqualTo(STATE.get("replaced", 1, 1));
   }
 
   @Test
