@@ -5,6 +5,8 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.protocol.Message;
+import hearsay.journal.description.Replicas;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.landing.Landing.Outcome;
@@ -14,24 +16,18 @@ import hearsay.journal.snapshot.LostUpdates;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 
 /// Predicts what the messages in flight to one node will do there, in the order of their arrival.
 public final class Forecast {
-  private static final Comparator<InFlightMessage> BY_ARRIVAL =
-      Comparator.comparingLong(InFlightMessage::dueNanos)
-          .thenComparingLong(InFlightMessage::position);
-
   private final ClusterSnapshot now;
   private final NodeSnapshot receiver;
   private final List<StampedOperation> operations = new ArrayList<>();
   private ReplicaState held;
   private PnCounter history;
 
-  private Forecast(ClusterSnapshot now, NodeSnapshot receiver) {
+  Forecast(ClusterSnapshot now, NodeSnapshot receiver) {
     this.now = now;
     this.receiver = receiver;
     held = receiver.state();
@@ -40,46 +36,45 @@ public final class Forecast {
 
   /// Returns what a message would do if it arrived now, unless its receiver has been removed.
   public static Optional<Landing> of(InFlightMessage flight, ClusterSnapshot now) {
-    return now.node(flight.link().to()).map(it -> new Forecast(now, it).next(flight));
+    return now.node(flight.link().to())
+        .map(it -> new Forecast(now, it).next(flight, hasOtherUpdates(flight, it, now)));
   }
 
-  /// Returns the moving messages that are first to bring their receivers something, and those of
-  /// quorum requests.
-  static List<Landing> moving(ClusterSnapshot now) {
-    var forecasts = new HashMap<String, Forecast>();
-    var landings = new ArrayList<Landing>();
-    // During manual delivery, a message without a name is about to get one.
-    var flights =
-        now.flights().values().stream()
-            .filter(it -> !it.waits() && !now.isManual())
-            .filter(it -> it.message().kind().isQuorum() || StateChange.isPossible(it, now))
-            .sorted(BY_ARRIVAL)
-            .toList();
-    for (var flight : flights) {
-      now.node(flight.link().to())
-          .map(node -> forecasts.computeIfAbsent(node.name(), _ -> new Forecast(now, node)))
-          .map(it -> it.next(flight))
-          .filter(it -> it.outcome() == Outcome.TAKEN || it.message().kind().isQuorum())
-          .ifPresent(landings::add);
-    }
-    return landings;
+  private static boolean hasOtherUpdates(
+      InFlightMessage flight, NodeSnapshot receiver, ClusterSnapshot now) {
+    var pair = LostUpdates.carried(flight.message());
+    return pair != null
+        && (!pair.equals(receiver.state()) || !replaced(flight, now).equals(Tally.ZERO));
   }
 
-  private Landing next(InFlightMessage flight) {
+  /// Predicts the next message to arrive.
+  ///
+  /// @param isRival whether the message is tied if it meets its own version
+  Landing next(InFlightMessage flight, boolean isRival) {
     var message = flight.message();
-    var carried = PnOperations.carried(message);
     var pair = LostUpdates.carried(message);
     var met = held;
     if (!StateChange.isPossible(flight, now) || isForestalled(flight)) {
-      var hasContent = pair != null || !carried.isEmpty() || !message.operations().isEmpty();
-      return new Landing(
-          flight, hasContent ? Outcome.BOUNCED : Outcome.HANDLED, met, Tally.ZERO, null);
+      var isTied = isRival && pair != null && pair.version().equals(met.version());
+      return new Landing(flight, isTied ? Outcome.TIED : untaken(message), met, Tally.ZERO, null);
     }
-    history = history.merge(carried);
+    // A crowd shows no entries, and merging them for each message would cost too much.
+    if (now.nodes().size() <= Replicas.MAX_BAR_NODES) {
+      history = history.merge(PnOperations.carried(message));
+    }
     operations.addAll(message.operations());
     held = pair != null ? pair : held instanceof PnCounter ? history : held;
-    return new Landing(
-        flight, Outcome.TAKEN, met, pair == null ? Tally.ZERO : replaced(flight), null);
+    var replaced = pair == null ? Tally.ZERO : replaced(flight, now);
+    return new Landing(flight, Outcome.TAKEN, met, replaced, null);
+  }
+
+  /// The outcome of a message from which its receiver takes nothing.
+  static Outcome untaken(Message message) {
+    var hasContent =
+        LostUpdates.carried(message) != null
+            || !PnOperations.carried(message).isEmpty()
+            || !message.operations().isEmpty();
+    return hasContent ? Outcome.BOUNCED : Outcome.HANDLED;
   }
 
   /// Whether the messages ahead of this one bring all that it has.
@@ -96,12 +91,13 @@ public final class Forecast {
     return history.covers(PnOperations.carried(message));
   }
 
-  private Tally replaced(InFlightMessage flight) {
+  /// The updates that the receiver's versioned counter has, and the message's lacks.
+  static Tally replaced(InFlightMessage flight, ClusterSnapshot now) {
     var lineages = now.operations().lineages();
     var brought = lineages.resolve(flight.lineage());
     return lineages.tally(
         brought.origin() == null
-            ? lineages.heldBy(receiver.name()).minus(brought.operations())
+            ? lineages.heldBy(flight.link().to()).minus(brought.operations())
             : OperationSet.EMPTY);
   }
 }

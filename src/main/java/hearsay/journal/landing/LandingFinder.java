@@ -1,29 +1,48 @@
 package hearsay.journal.landing;
 
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.node.peer.Reception;
+import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.JournalEvent;
 import hearsay.journal.landing.Landing.Outcome;
+import hearsay.journal.landing.Teller.Told;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.spread.Exchange;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the [Landings] of a moment. The result depends only on the arguments. An instance merely
 /// remembers what it has read, so that asking it in every frame is cheap. Not thread-safe.
 public final class LandingFinder {
-  /// The most entries that are searched for messages that have ended.
-  private static final int MAX_BACK = 2_000;
+  /// Reading starts one to two blocks of this many entries before the moment, and what came earlier
+  /// is forgotten. Fixed starts give the same result after a jump as after following the journal.
+  static final int BLOCK = 4_096;
 
-  private @Nullable Journal source;
+  /// What a fold was begun with.
+  private record Source(Journal journal, long start, boolean tellsExchanges) {}
+
+  private @Nullable Source source;
+  private LandingFold fold = new LandingFold(ClusterSnapshot.EMPTY, false);
   private long position;
+
+  /// The snapshot of the previous call, from which those in between are quickly reached.
+  private ClusterSnapshot near = ClusterSnapshot.EMPTY;
+
+  private @Nullable Told chosen;
   private Landings found = Landings.NONE;
 
   /// Returns the same instance for as long as the result is equal.
@@ -33,72 +52,152 @@ public final class LandingFinder {
   /// @param tellsRoutine whether an exchange that changes nothing may be told, as on *Inside*
   public Landings at(
       Journal journal, ClusterSnapshot now, long clusterNanos, boolean tellsRoutine) {
-    if (!journal.equals(source) || position != now.position()) {
-      source = journal;
-      position = now.position();
-      var moving = Forecast.moving(now);
-      var ended = ended(journal, now);
-      var told = moving.stream().findFirst().or(() -> ended.reversed().stream().findFirst());
-      var next = new Landings(moving, ended, told, Optional.empty());
+    var hasRead = follow(journal, now, tellsRoutine && hasExchanges(now));
+    var told = fold.teller().at(clusterNanos);
+    if (hasRead || !Objects.equals(told, chosen)) {
+      chosen = told;
+      var next = landings(journal, now, told);
       found = next.equals(found) ? found : next;
+      near = now;
     }
     return found;
   }
 
-  private static List<Landing> ended(Journal journal, ClusterSnapshot now) {
-    var ended = new ArrayList<Landing>();
-    if (now.nodes().size() > Replicas.MAX_BAR_NODES) {
-      return ended;
-    }
-    long first = Math.max(journal.begin(), now.position() - MAX_BACK);
-    long begin =
-        JournalPages.backward(journal, now.position())
-            .limit(MAX_BACK)
-            .map(it -> it.event() instanceof JournalEvent.Stepped step ? step.begin() : -1L)
-            .filter(it -> it >= 0)
-            .findFirst()
-            .orElse(first);
-    var at = journal.snapshotAt(Math.max(first, begin));
-    for (var entry : JournalPages.forward(journal, at.position(), now.position()).toList()) {
-      for (var landing : ended(entry, at).stream().toList()) {
-        ended.removeIf(it -> replaces(landing, it));
-        ended.add(landing);
-      }
-      at = at.with(entry);
-    }
-    return ended;
+  private static boolean hasExchanges(ClusterSnapshot now) {
+    return now.rule().isStateBasedCounter()
+        && !now.rounds().isOn()
+        && !now.environment().bug().affectsReplication();
   }
 
-  private static boolean replaces(Landing later, Landing earlier) {
-    return later.outcome() == Outcome.LOST || earlier.outcome() == Outcome.LOST
-        ? later.link().equals(earlier.link())
-        : later.link().to().equals(earlier.link().to());
-  }
-
-  private static Optional<Landing> ended(JournalEntry entry, ClusterSnapshot before) {
-    if (entry.event() instanceof JournalEvent.FrameLost lost) {
-      return expected(lost.frame(), before)
-          .filter(it -> it.outcome() == Outcome.TAKEN || it.flight().waits())
-          .map(it -> new Landing(it.flight(), Outcome.LOST, it.held(), Tally.ZERO, entry));
-    } else if (entry.event() instanceof JournalEvent.FrameDelivered delivery) {
-      var isTaken = StateChange.isMadeBy(delivery) || delivery.reception() == Reception.BUFFERED;
-      return expected(delivery.frame(), before)
-          .filter(it -> isTaken || it.flight().waits())
-          .map(
-              it ->
-                  new Landing(
-                      it.flight(),
-                      isTaken
-                          ? Outcome.TAKEN
-                          : it.outcome() == Outcome.TAKEN ? Outcome.BOUNCED : it.outcome(),
-                      delivery.before(),
-                      it.replaced(),
-                      entry));
+  /// Reads the journal up to the moment, and returns whether that is another one than before.
+  private boolean follow(Journal journal, ClusterSnapshot now, boolean tellsExchanges) {
+    long start = Math.max(journal.begin(), (now.position() / BLOCK - 1) * BLOCK);
+    var wanted = new Source(journal, start, tellsExchanges);
+    if (!wanted.equals(source) || now.position() < position) {
+      near = source != null && source.journal.equals(journal) ? near : ClusterSnapshot.EMPTY;
+      source = wanted;
+      fold = new LandingFold(journal.snapshotAt(start), tellsExchanges);
+      position = start;
+    } else if (position == now.position()) {
+      return false;
     }
-    return Optional.empty();
+    JournalPages.forward(journal, position, now.position()).forEach(fold::accept);
+    position = now.position();
+    return true;
   }
 
-  private static Optional<Landing> expected(FrameKey frame, ClusterSnapshot before) {
-    return Optional.ofNullable(before.flights().get(frame)).flatMap(it -> Forecast.of(it, before));
+  private Landings landings(Journal journal, ClusterSnapshot now, @Nullable Told told) {
+    var latest = fold.teller().latest();
+    var exchange = exchange(told, now);
+    var pinned = new LinkedHashSet<Transit>();
+    exchange.stream()
+        .flatMap(it -> it.legs().stream())
+        .flatMap(leg -> Stream.ofNullable(fold.traffic().find(leg.frame())))
+        .forEach(pinned::add);
+    if (told != null) {
+      pinned.add(told.message());
+    }
+    var isCrowd = now.nodes().size() > Replicas.MAX_BAR_NODES;
+    var moving =
+        moving(now, pinned.stream().map(it -> it.flight.frame()).collect(Collectors.toSet()));
+    var ended = ended(journal, isCrowd ? List.of() : fold.marks().all(), pinned);
+    var shown = Optional.ofNullable(told).flatMap(it -> landing(it, moving, journal, now));
+    var earlier =
+        Optional.ofNullable(latest == null ? fold.teller().outdated() : latest)
+            .filter(_ -> shown.isEmpty())
+            .map(it -> it.message().flight);
+    return new Landings(
+        moving,
+        ended,
+        shown,
+        exchange.filter(_ -> shown.isPresent()),
+        earlier,
+        told == null ? exchange(latest, now) : Optional.empty());
+  }
+
+  /// An exchange is not told once its outcome is no longer what its receiver's card shows.
+  private static Optional<Exchange> exchange(@Nullable Told told, ClusterSnapshot now) {
+    return Optional.ofNullable(told)
+        .map(Told::exchange)
+        .filter(
+            it ->
+                it.outcome().map(Exchange.Leg::delivery).stream()
+                    .allMatch(
+                        delivery ->
+                            now.node(delivery.link().to())
+                                .filter(node -> node.state().equals(delivery.after()))
+                                .isPresent()));
+  }
+
+  private List<Landing> moving(ClusterSnapshot now, Set<FrameKey> pinned) {
+    // During manual delivery, a message without a name is about to get one.
+    if (now.isManual()) {
+      return List.of();
+    }
+    var flights =
+        now.flights().values().stream()
+            .filter(it -> !it.waits() && (pinned.contains(it.frame()) || lands(it, now)))
+            .sorted(Transit.BY_ARRIVAL)
+            .toList();
+    var forecasts = new HashMap<String, Forecast>();
+    var landings = new ArrayList<Landing>();
+    for (var flight : flights) {
+      var transit = fold.traffic().find(flight.frame());
+      now.node(flight.link().to())
+          .map(node -> forecasts.computeIfAbsent(node.name(), _ -> new Forecast(now, node)))
+          .ifPresent(it -> landings.add(it.next(flight, transit != null && transit.showsTie)));
+    }
+    return landings;
+  }
+
+  /// No delivery at an external node is reported, so there is only the snapshot's estimate.
+  private boolean lands(InFlightMessage flight, ClusterSnapshot now) {
+    if (flight.isExternal()) {
+      return flight.message().kind().isQuorum() || StateChange.isPossible(flight, now);
+    }
+    var transit = fold.traffic().find(flight.frame());
+    return transit != null && transit.lands && fold.traffic().isRunning(transit.to());
+  }
+
+  /// What is there only because it is told comes first, so that it covers no mark.
+  private List<Landing> ended(Journal journal, List<Transit> marks, SequencedSet<Transit> pinned) {
+    return Stream.concat(
+            pinned.stream()
+                .filter(it -> !it.isInFlight() && !marks.contains(it))
+                .sorted(Comparator.comparingLong(Transit::endPosition)),
+            marks.stream())
+        .map(it -> ended(it, journal))
+        .toList();
+  }
+
+  private Optional<Landing> landing(
+      Told told, List<Landing> moving, Journal journal, ClusterSnapshot now) {
+    var message = told.message();
+    if (!message.isInFlight()) {
+      return Optional.of(ended(message, journal));
+    }
+    var flight = now.flights().get(message.flight.frame());
+    return flight != null && flight.waits()
+        ? Forecast.of(flight, now)
+        : moving.stream().filter(it -> it.frame().equals(message.flight.frame())).findFirst();
+  }
+
+  private Landing ended(Transit message, Journal journal) {
+    var replaced = message.replaced == null ? replaced(message, journal) : message.replaced;
+    message.replaced = replaced;
+    var outcome = Objects.requireNonNull(message.outcome);
+    return new Landing(message.flight, outcome, message.held, replaced, message.end);
+  }
+
+  /// Only a snapshot knows which updates a versioned counter had.
+  private Tally replaced(Transit message, Journal journal) {
+    if (message.outcome != Outcome.TAKEN
+        || !(message.held instanceof VersionedCounter own)
+        || own.version().signum() == 0) {
+      return Tally.ZERO;
+    }
+    near = journal.snapshotAt(message.endPosition(), near);
+    var flight = near.flights().get(message.flight.frame());
+    return flight == null ? Tally.ZERO : Forecast.replaced(flight, near);
   }
 }

@@ -1,6 +1,7 @@
 package hearsay.journal.landing;
 
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.spread.Exchange;
 import java.util.List;
 import java.util.Optional;
@@ -10,22 +11,38 @@ import java.util.Optional;
 /// is at most a faint dot.
 ///
 /// @param moving those in flight that do not wait for the user, in the order of their arrival
-/// @param ended those that have arrived or been lost since the latest step began, oldest first. A
-///   later one replaces an earlier one at the same slot of a card, or on the same link.
+/// @param ended those that have arrived or been lost since the latest step began, oldest first: the
+///   latest comparison at each slot of a card, and the latest lost message on each link. Those that
+///   are here only because they are told come first. Where two share a slot, the later one stands.
 /// @param told the one that the bar and the bytes tell of, which is in one of the two lists or
 ///   waits for the user
 /// @param exchange on the *Inside* stage, the exchange to which `told` belongs
+/// @param earlier while none is told, the one that was told last
+/// @param earlierExchange its exchange, unless events have outdated that
 public record Landings(
     List<Landing> moving,
     List<Landing> ended,
     Optional<Landing> told,
-    Optional<Exchange> exchange) {
+    Optional<Exchange> exchange,
+    Optional<InFlightMessage> earlier,
+    Optional<Exchange> earlierExchange) {
+  /// How long a message is told after its end, in real time. Pausing the cluster extends it.
+  public static final long READING_NANOS = 3_000_000_000L;
+
   public static final Landings NONE =
       new Landings(List.of(), List.of(), Optional.empty(), Optional.empty());
 
   public Landings {
     moving = List.copyOf(moving);
     ended = List.copyOf(ended);
+  }
+
+  public Landings(
+      List<Landing> moving,
+      List<Landing> ended,
+      Optional<Landing> told,
+      Optional<Exchange> exchange) {
+    this(moving, ended, told, exchange, Optional.empty(), Optional.empty());
   }
 
   public boolean isTold(FrameKey frame) {

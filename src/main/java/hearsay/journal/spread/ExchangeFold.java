@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// Joins the messages between local counter nodes into [Exchange]s. A message does not say what it
 /// answers, but a node answers at once, so the answer is the next fitting message on the way back.
 /// Not thread-safe.
-final class ExchangeFold {
+public final class ExchangeFold {
   private static final Set<MessageKind> OPENINGS =
       EnumSet.of(
           MessageKind.PULL,
@@ -47,12 +47,12 @@ final class ExchangeFold {
   /// By the link on which the answer would travel.
   private final Map<Link, Exchange> unanswered = new HashMap<>();
 
-  ExchangeFold(ClusterSnapshot start) {
+  public ExchangeFold(ClusterSnapshot start) {
     start.running().forEach(node -> states.put(node.name(), node.state()));
   }
 
   /// Returns the exchange that the entry begins or continues, or null.
-  @Nullable Exchange accept(JournalEntry entry) {
+  public @Nullable Exchange accept(JournalEntry entry) {
     var event = entry.event();
     if (event instanceof JournalEvent.FrameSent sent) {
       return sent(sent, entry.position());

@@ -1,0 +1,35 @@
+package hearsay.journal.landing;
+
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.JournalEntry;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.spread.ExchangeFold;
+import org.jspecify.annotations.Nullable;
+
+/// Hands each entry to the parts that decide what lands, what stays and what is told.
+///
+/// @param exchanges null unless exchanges are told
+record LandingFold(Traffic traffic, Marks marks, Teller teller, @Nullable ExchangeFold exchanges) {
+  LandingFold(ClusterSnapshot start, boolean tellsExchanges) {
+    this(
+        new Traffic(start),
+        new Marks(),
+        new Teller(start),
+        tellsExchanges ? new ExchangeFold(start) : null);
+  }
+
+  void accept(JournalEntry entry) {
+    var exchange = exchanges == null ? null : exchanges.accept(entry);
+    var message = traffic.accept(entry);
+    if (message == null) {
+      marks.accept(entry.event());
+      teller.accept(entry);
+    } else if (traffic.isRunning(message.to())) {
+      teller.accept(entry, message, exchange);
+      var hasCards = traffic.runningCount() <= Replicas.MAX_BAR_NODES;
+      if (message.lands && !message.isInFlight() && hasCards) {
+        marks.add(message);
+      }
+    }
+  }
+}
