@@ -143,7 +143,7 @@ final class Teller {
   }
 
   private static boolean changes(Transit message, String node) {
-    return message.outcome == Outcome.TAKEN && message.to().equals(node);
+    return message.hasBroughtNews() && message.to().equals(node);
   }
 
   /// Whether a message that has just been sent or held takes the place of the chosen one.
@@ -188,6 +188,7 @@ final class Teller {
   private boolean isWorthATurn(Transit message) {
     var isLate =
         message.outcome == Outcome.BOUNCED
+            && !message.hasBroughtNews()
             && !message.message().kind().isQuorum()
             && (message.isDuplicate()
                 || chosen == null
@@ -198,6 +199,7 @@ final class Teller {
   /// To say that nothing changes at a node that has just caught up would deny what one has seen.
   private boolean isOldNewsToANewcomer(Transit message) {
     return message.outcome == Outcome.BOUNCED
+        && !message.hasBroughtNews()
         && !message.flight.waits()
         && newcomers.contains(message.to());
   }
@@ -217,7 +219,7 @@ final class Teller {
     var isNews =
         message.isInFlight()
             ? !message.isDuplicate() && !message.message().kind().isQuorum()
-            : message.outcome == Outcome.TAKEN;
+            : message.hasBroughtNews();
     if (!isNews) {
       return Rank.MINOR;
     }

@@ -198,7 +198,11 @@ final class Traffic {
       var isTaken = StateChange.isMadeBy(delivery) || delivery.reception() == Reception.BUFFERED;
       var waits = transit.flight.waits();
       var isTied = (transit.showsTie || waits) && ties.isTied(transit, delivery.before());
-      transit.lands |= isTaken || waits || Handlings.isRemarkable(delivery);
+      transit.lands |=
+          isTaken
+              || delivery.reception() == Reception.CHANGED
+              || waits
+              || Handlings.isRemarkable(delivery);
       transit.held = delivery.before();
       end(
           transit,
@@ -297,8 +301,6 @@ final class Traffic {
     var message = transit.message();
     if (receiver.isTraced || !hasCorrectMerge) {
       return false;
-    } else if (StateChange.holds(receiver.state, StateChange.payload(message))) {
-      return true;
     }
     var ahead = latest(receiver.landing).stream().filter(it -> it.isAheadOf(transit)).toList();
     if (ahead.isEmpty()) {

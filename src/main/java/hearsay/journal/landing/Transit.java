@@ -2,6 +2,7 @@ package hearsay.journal.landing;
 
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
@@ -67,6 +68,13 @@ final class Transit {
 
   @Nullable FrameDelivered delivery() {
     return end != null && end.event() instanceof FrameDelivered it ? it : null;
+  }
+
+  /// Whether it has brought updates, even if a cart or a custom rule has kept its state.
+  boolean hasBroughtNews() {
+    var delivery = delivery();
+    return outcome == Outcome.TAKEN
+        || (delivery != null && delivery.reception() == Reception.CHANGED);
   }
 
   boolean isDuplicate() {

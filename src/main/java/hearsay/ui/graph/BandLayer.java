@@ -94,7 +94,12 @@ final class BandLayer {
     }
     var entries = Optional.ofNullable(list).map(it -> it.at(now.second() * 1000));
     var bytes =
-        shownBytes.at(journal, now.snapshot(), picked, model.presentation().get().concealed());
+        shownBytes.at(
+            journal,
+            now.snapshot(),
+            model.landings(),
+            picked,
+            model.presentation().get().concealed());
     List<Object> key = List.of(bytes, entries, palette, Language.current());
     if (!key.equals(painted)) {
       painted = key;

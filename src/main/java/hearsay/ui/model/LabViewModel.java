@@ -785,8 +785,7 @@ public final class LabViewModel implements AutoCloseable {
     operations.onFrame(showing.snapshot());
     hideSolution();
     filterMessages(showing);
-    var narrated =
-        status.onFrame(showing, audience(showing), messages.shown(), diagram.latest(showing));
+    var narrated = status.onFrame(showing, audience(showing), landings, diagram.latest(showing));
     // The result is that of the previous frame, and a question may have begun since.
     var result = races.resultProperty().get().filter(_ -> !presentation.hides(Concealed.STATUS));
     verdict.onFrame(result.map(narrated::replacedBy).orElse(narrated), showing, timeline.times());

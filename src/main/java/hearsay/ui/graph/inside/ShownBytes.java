@@ -2,13 +2,19 @@ package hearsay.ui.graph.inside;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
+import hearsay.journal.JournalPages;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.JournalEvent.FrameSent;
+import hearsay.journal.landing.Landing;
+import hearsay.journal.landing.LandingFinder;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.graph.flight.FeaturedMessage;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.presentation.Concealed;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -21,29 +27,49 @@ public final class ShownBytes {
   /// What a panel is made from. The title changes with the language and the nodes' names.
   private record Source(JournalEntry sent, String title, boolean hasLength) {}
 
-  private final FeaturedMessage featured = new FeaturedMessage();
+  private final LandingFinder finder = new LandingFinder();
   private @Nullable Source source;
   private Panel panel = hint("");
 
-  /// Returns the bytes of the [FeaturedMessage] at `now`, a snapshot of the journal, or a hint.
-  ///
-  /// @param picked the message that the user selected, if any
+  /// The journal and the message for which `pickedSend` was looked up.
+  private List<Object> searched = List.of();
+
+  private Optional<JournalEntry> pickedSend = Optional.empty();
+
+  /// Finds the landings itself, for a caller that draws none.
   public Panel at(
       Journal journal, ClusterSnapshot now, @Nullable FrameKey picked, Set<Concealed> concealed) {
+    var landings = finder.at(journal, now, now.atNanos(), !concealed.contains(Concealed.TRAFFIC));
+    return at(journal, now, landings, picked, concealed);
+  }
+
+  /// Returns the bytes of the message that is told or was told last, or a hint.
+  ///
+  /// @param now a snapshot of the journal
+  /// @param picked the message that the user selected, if any, which is shown instead
+  public Panel at(
+      Journal journal,
+      ClusterSnapshot now,
+      Landings landings,
+      @Nullable FrameKey picked,
+      Set<Concealed> concealed) {
     if (concealed.contains(Concealed.STATE)) {
       return hint(BYTES.get("hidden"));
     }
     if (now.isTraced()) {
       return hint(BYTES.get("trace"));
     }
-    var entry =
-        featured.at(journal, now, picked, !concealed.contains(Concealed.TRAFFIC)).orElse(null);
+    var own = send(journal, picked).filter(it -> it.position() < now.position());
+    var told = landings.told().map(Landing::flight).or(landings::earlier);
+    var entry = own.or(() -> told.flatMap(it -> journal.find(it.position()))).orElse(null);
     if (entry == null) {
       return hint(BYTES.get("none"));
     }
-    var isPicked = picked != null && picked.original().equals(FeaturedMessage.sent(entry).frame());
+    var isPicked = own.isPresent();
+    var isEarlier = isPicked ? !isDrawn(picked, now, landings) : landings.told().isEmpty();
     var hasLength = !concealed.contains(Concealed.CONCLUSIONS);
-    var next = new Source(entry, title(entry, now, OptionalInt.empty(), isPicked), hasLength);
+    var title = title(entry, now, OptionalInt.empty());
+    var next = new Source(entry, qualified(title, isPicked, isEarlier), hasLength);
     if (!next.equals(source)) {
       source = next;
       var bytes = MessageBytes.of(journal, entry).orElse(null);
@@ -52,24 +78,51 @@ public final class ShownBytes {
       } else {
         var length =
             hasLength ? OptionalInt.of(MessageBytes.length(bytes.message())) : OptionalInt.empty();
-        panel = new BytesPanel(title(entry, now, length, isPicked), bytes);
+        panel = new BytesPanel(qualified(title(entry, now, length), isPicked, isEarlier), bytes);
       }
     }
     return panel;
+  }
+
+  /// A copy has the bytes of its original.
+  private Optional<JournalEntry> send(Journal journal, @Nullable FrameKey picked) {
+    if (picked == null) {
+      return Optional.empty();
+    }
+    List<Object> wanted = List.of(journal, picked);
+    if (!wanted.equals(searched)) {
+      searched = wanted;
+      pickedSend =
+          JournalPages.backward(journal, journal.end())
+              .filter(
+                  it -> it.event() instanceof FrameSent s && s.frame().equals(picked.original()))
+              .findFirst();
+    }
+    return pickedSend;
+  }
+
+  private static boolean isDrawn(@Nullable FrameKey frame, ClusterSnapshot now, Landings landings) {
+    return now.flights().containsKey(frame)
+        || landings.ended().stream().anyMatch(it -> it.frame().equals(frame));
+  }
+
+  private static String qualified(String title, boolean isPicked, boolean isEarlier) {
+    if (isEarlier) {
+      return isPicked ? BYTES.get("picked.earlier", title) : BYTES.get("earlier", title);
+    }
+    return isPicked ? BYTES.get("picked", title) : title;
   }
 
   private static BytesPanel hint(String text) {
     return new BytesPanel(text, null);
   }
 
-  private static String title(
-      JournalEntry entry, ClusterSnapshot now, OptionalInt length, boolean isPicked) {
-    var sent = FeaturedMessage.sent(entry);
+  private static String title(JournalEntry entry, ClusterSnapshot now, OptionalInt length) {
+    var sent = (FrameSent) entry.event();
     var from = now.displayName(sent.link().from(), entry.position());
     var to = now.displayName(sent.link().to(), entry.position());
     var type = MessageContent.name(sent.message().kind());
     var name = now.names().in(BYTES.get("title", type, from, to));
-    var title = length.isPresent() ? BYTES.get("length", name, length.getAsInt()) : name;
-    return isPicked ? BYTES.get("picked", title) : title;
+    return length.isPresent() ? BYTES.get("length", name, length.getAsInt()) : name;
   }
 }

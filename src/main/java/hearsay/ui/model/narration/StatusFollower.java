@@ -1,16 +1,19 @@
 package hearsay.ui.model.narration;
 
-import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
+import hearsay.journal.description.Replicas;
+import hearsay.journal.event.Handlings;
+import hearsay.journal.landing.Landing;
+import hearsay.journal.landing.LandingFinder;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.merge.Recovery;
 import hearsay.journal.recent.ManualStep;
 import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.spread.Exchange;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
-import hearsay.journal.spread.ToldExchange;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.LabelledEvent;
@@ -35,7 +38,7 @@ public final class StatusFollower {
   private final ReadOnlyObjectWrapper<UpdateSummary> text =
       new ReadOnlyObjectWrapper<>(UpdateSummary.NONE);
   private final ReadOnlyObjectWrapper<CostText> cost = new ReadOnlyObjectWrapper<>(CostText.NONE);
-  private final ArrivalNarrator arrivals;
+  private final LandingFinder finder = new LandingFinder();
   private BiConsumer<StatusInput, Status> listener = (_, _) -> {};
   private LatestUpdates updates = new LatestUpdates();
   private RecentEvents recent = new RecentEvents();
@@ -43,14 +46,12 @@ public final class StatusFollower {
   private Optional<ManualStep> step = Optional.empty();
   private Optional<Arrival> stepArrival = Optional.empty();
   private @Nullable StatusInput last;
-  private @Nullable ToldExchange exchanges;
   private @Nullable MergeHistory merges;
   private Status status = Status.NONE;
   private long askedAt;
 
   public StatusFollower(Supplier<Journal> journal) {
     this.journal = journal;
-    arrivals = new ArrivalNarrator(journal);
   }
 
   /// Returns the status just before a journal position, as it is shown outside a lesson once the
@@ -95,34 +96,35 @@ public final class StatusFollower {
     return onFrame(showing, audience, ShownMessages.ALL, Optional.empty());
   }
 
-  /// Returns the status to show, which is the previous instance if nothing has changed. It explains
-  /// no message that the graph hides.
+  /// Finds the landings itself, for a caller that draws none.
   public Status onFrame(
       ShownMoment showing,
       Audience audience,
       ShownMessages messages,
       Optional<LabelledEvent> event) {
+    var tellsRoutine = audience.isInside() && !audience.hides(Concealed.TRAFFIC);
+    var landings =
+        finder.at(journal.get(), showing.snapshot(), showing.clusterNanos(), tellsRoutine);
+    return onFrame(showing, audience, landings, event);
+  }
+
+  /// Returns the status to show, which is the previous instance if nothing has changed.
+  public Status onFrame(
+      ShownMoment showing, Audience audience, Landings landings, Optional<LabelledEvent> event) {
     var now = showing.snapshot();
     var isChanged = follow(showing);
-    var inTurn = arrivals.onFrame(showing).filter(it -> isSeen(it, messages));
-    var arrival = now.isManual() ? stepArrival : inTurn;
+    var arrival = now.isManual() ? stepArrival : landings.told().flatMap(it -> arrival(it, now));
     if (audience.isAsked() && (last == null || !last.audience().isAsked())) {
       askedAt = now.position();
     }
-    var exchange = Optional.<Exchange>empty();
-    var isTold = false;
-    if (audience.isInside()) {
-      exchanges = exchanges == null ? new ToldExchange() : exchanges;
-      exchange = exchanges.latest(journal.get(), now);
-      isTold = exchanges.at(journal.get(), now, showing.clusterNanos()).isPresent();
-    } else {
-      exchanges = null;
-    }
+    var exchange = landings.exchange().or(landings::earlierExchange);
+    var isTold = landings.exchange().isPresent();
     if (isChanged
         || last == null
         || !last.audience().equals(audience)
         || !last.event().equals(event)
         || last.isExchangeTold() != isTold
+        || !last.exchange().equals(exchange)
         || !last.arrival().equals(arrival)) {
       last =
           new StatusInput(
@@ -163,10 +165,24 @@ public final class StatusFollower {
     return merges.at(now);
   }
 
-  private static boolean isSeen(Arrival arrival, ShownMessages messages) {
-    var delivery = arrival.delivery();
-    return delivery.reception() != Reception.KNEW
-        || messages.marksEnd(delivery.frame(), delivery.link(), Long.MAX_VALUE);
+  /// Returns the told message's delivery, if there is a comparison to explain.
+  private static Optional<Arrival> arrival(Landing told, ClusterSnapshot now) {
+    // The cards of a larger counter have no figures that the arithmetic could refer to.
+    if (now.rule().isStateBasedCounter() && now.nodes().size() > Replicas.MAX_ROW_ENTRIES) {
+      return Optional.empty();
+    }
+    return told.delivery()
+        .map(it -> new Arrival(it, told.message()))
+        .filter(it -> it.isCurrent(now) && isExplained(it));
+  }
+
+  private static boolean isExplained(Arrival arrival) {
+    if (arrival.delivery().handled() != null) {
+      return Handlings.isRemarkable(arrival.delivery());
+    }
+    var message = arrival.message();
+    return arrival.isChange()
+        || (!message.kind().isQuorum() && !PnOperations.carried(message).isEmpty());
   }
 
   /// Reads the entries up to the moment shown, and returns whether there were any.

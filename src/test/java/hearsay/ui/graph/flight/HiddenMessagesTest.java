@@ -16,15 +16,12 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.legend.SeenSymbols;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
-import hearsay.ui.model.narration.StatusFollower;
-import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.pulse.MessageFilter;
 import hearsay.ui.model.pulse.MessageFilter.Mode;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -55,20 +52,6 @@ class HiddenMessagesTest {
 
     mode = Mode.ALL;
     assertThat(marks()).containsExactly(MessageEffect.Kind.LOST);
-  }
-
-  @Test
-  void theMessageBarExplainsADuplicateOnlyIfItIsDrawn() {
-    story.click("n1", 1).tell("n1", "n2").tell("n1", "n3").click("n2", 1).tell("n2", "n1");
-    story.tell("n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3")).tell("n1", "n2");
-    drawn();
-    var now = story.snapshot();
-    var moment = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);
-    var bar = new StatusFollower(() -> story.spread(1));
-
-    assertThat(bar.onFrame(moment, Audience.VIEWER).showsMerge()).isTrue();
-    assertThat(bar.onFrame(moment, Audience.VIEWER, filter.shown(), Optional.empty()).showsMerge())
-        .isFalse();
   }
 
   @Test

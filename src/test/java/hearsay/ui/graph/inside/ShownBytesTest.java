@@ -36,15 +36,24 @@ class ShownBytesTest {
   private final Story story = Story.of(Rule.VERSIONED, "n1", "n2", "n3");
 
   @Test
-  void newsStaysWhileRoutineMessagesPassAndAfterItHasArrivedOrIsLost() {
+  void newsStaysWhileRoutineMessagesPassAndAfterItHasArrived() {
     story.click("n1", 1);
     var first = story.send("n1", "n2", PUSH);
     var second = story.send("n1", "n3", PUSH);
     story.send("n3", "n2", PULL);
     assertThat(title(null)).startsWith("PUSH from n1 to n2");
 
-    story.lose(first).deliver(second).send("n2", "n3", PULL);
-    assertThat(title(null)).startsWith("PUSH from n1 to n2");
+    story.deliver(first).lose(second).send("n2", "n1", PULL);
+    assertThat(title(null)).isEqualTo("PUSH from n1 to n2: 13 bytes");
+  }
+
+  @Test
+  void aMessageThatIsNoLongerDrawnIsCalledEarlierUntilTheNextIsTold() {
+    story.deliver(story.click("n1", 1).send("n1", "n2", PUSH)).click("n2", 1);
+    assertThat(title(null)).isEqualTo(BYTES.get("earlier", "PUSH from n1 to n2: 13 bytes"));
+
+    story.send("n2", "n3", new Message.Push(new VersionedCounter(2, 2)));
+    assertThat(title(null)).isEqualTo("PUSH from n2 to n3: 13 bytes");
   }
 
   @Test
@@ -60,7 +69,7 @@ class ShownBytesTest {
     var routine = story.send("n3", "n2", PULL);
     story.deliver(routine).click("n1", 1).send("n1", "n2", PUSH);
 
-    assertThat(title(routine)).isEqualTo("PULL from n3 to n2: 13 bytes (selected)");
+    assertThat(title(routine)).isEqualTo("PULL from n3 to n2: 13 bytes (selected, earlier)");
   }
 
   @Test

@@ -1,7 +1,7 @@
 package hearsay.ui.model.narration;
 
 import static hearsay.base.text.Wording.LAB;
-import static hearsay.ui.model.narration.ArrivalNarrator.READING_NANOS;
+import static hearsay.journal.landing.Landings.READING_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
@@ -35,14 +35,16 @@ class MergeNarrationTest {
   private ClusterSnapshot shown = ClusterSnapshot.EMPTY;
 
   @Test
-  void aChangeStaysReadableBeforeARedundantMessageAndTheSummaryFollow() {
-    story.click("n1", 1).tell("n1", "n2").click("n1", 2).tell("n1", "n2");
+  void aChangeStaysReadableBeforeALateMessageAndTheSummaryFollow() {
+    story.click("n1", 1).tell("n1", "n2");
+    var late = story.click("n1", 1).send("n1", "n2");
+    story.click("n1", 1).tell("n1", "n2");
     var change = arrival("merge.changed", "max(1, 3) = 3");
-    assertThat(frameAt(0)).isEqualTo(change);
 
-    story.tell("n1", "n2");
+    assertThat(frameAt(0)).isEqualTo(change);
+    story.deliver(late).tell("n1", "n2");
     assertThat(frameAt(READING_NANOS - 1)).isEqualTo(change);
-    assertThat(frameAt(READING_NANOS)).isEqualTo(arrival("merge.redundant", "max(3, 3) = 3"));
+    assertThat(frameAt(READING_NANOS)).isEqualTo(arrival("merge.redundant", "max(3, 2) = 3"));
     assertThat(frameAt(2 * READING_NANOS)).startsWith(LAB.text("story.told", "n1", "n2", 0));
   }
 
