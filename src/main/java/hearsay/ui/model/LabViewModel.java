@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.landing.Landings;
@@ -39,6 +40,7 @@ import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.narration.ExternalReports;
 import hearsay.ui.model.narration.FirstHints;
+import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
@@ -154,6 +156,7 @@ public final class LabViewModel implements AutoCloseable {
   private final PulseListeners pulses = new PulseListeners();
   private final MessageFilter messages;
   private final LandingFinder landingFinder = new LandingFinder();
+  private final LandingFinder spokenLandings = new LandingFinder();
   private Landings landings = Landings.NONE;
   private final ArrivalPacer arrivals = new ArrivalPacer();
   private final PulseRate rate;
@@ -767,10 +770,18 @@ public final class LabViewModel implements AutoCloseable {
     // After Back, the running cluster is ahead of the story and may have a question's answer.
     boolean isAhead = presentation.get().press().isPresent() && !timeline.isLive();
     announcer.onFrame(
-        isAhead || presentation.get().board().isAlone() ? List.of() : reading.fresh(),
+        isAhead || presentation.get().board().isAlone() ? List.of() : audible(reading),
         presentation.get(),
         diagram.isNarrated(now.nodes().size()),
         now.names());
+  }
+
+  /// Speech follows the running cluster, also while the views show another moment.
+  private List<JournalEntry> audible(JournalReader.Reading reading) {
+    var now = reading.snapshot();
+    var journal = timeline.liveRun().journal();
+    return SpokenEvents.withoutRoutine(
+        reading.fresh(), () -> spokenLandings.at(journal, now, now.atNanos(), false));
   }
 
   private void updateShownParts(ShownMoment showing) {

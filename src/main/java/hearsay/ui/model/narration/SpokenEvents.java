@@ -7,10 +7,13 @@ import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.Handlings;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
+import hearsay.journal.landing.Landing;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.text.EventText;
 import hearsay.journal.text.FaultText;
 import hearsay.journal.text.RequestText;
@@ -45,6 +48,25 @@ public final class SpokenEvents {
   private final List<String> registered = new ArrayList<>();
 
   private SpokenEvents() {}
+
+  /// Leaves out the refusals and losses of messages that do not land.
+  ///
+  /// @param landings those just after the entries, which are found only if there is such an event
+  public static List<JournalEntry> withoutRoutine(
+      List<JournalEntry> entries, Supplier<Landings> landings) {
+    if (entries.stream().noneMatch(SpokenEvents::mayBeRoutine)) {
+      return entries;
+    }
+    var ends = landings.get().ended().stream().map(Landing::end).toList();
+    return entries.stream().filter(it -> !mayBeRoutine(it) || ends.contains(it)).toList();
+  }
+
+  /// Any other delivery that is spoken brings something, and so always lands.
+  private static boolean mayBeRoutine(JournalEntry entry) {
+    return entry.event() instanceof JournalEvent.FrameLost
+        || (entry.event() instanceof JournalEvent.FrameDelivered it
+            && it.reception() == Reception.REFUSED);
+  }
 
   /// Describes the events in order, and returns at most the last `limit` sentences.
   public static List<String> of(List<JournalEvent> events, int limit) {
