@@ -6,7 +6,6 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.description.StateChange;
-import hearsay.journal.event.FrameKey;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.Teller.Told;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -98,8 +97,7 @@ public final class LandingFinder {
       pinned.add(told.message());
     }
     var isCrowd = now.nodes().size() > Replicas.MAX_BAR_NODES;
-    var moving =
-        moving(now, pinned.stream().map(it -> it.flight.frame()).collect(Collectors.toSet()));
+    var moving = moving(now, pinned);
     var ended = ended(journal, isCrowd ? List.of() : fold.marks().all(), pinned);
     var shown = Optional.ofNullable(told).flatMap(it -> landing(it, moving, journal, now));
     var earlier =
@@ -129,34 +127,41 @@ public final class LandingFinder {
                                 .isPresent()));
   }
 
-  private List<Landing> moving(ClusterSnapshot now, Set<FrameKey> pinned) {
+  private List<Landing> moving(ClusterSnapshot now, Set<Transit> pinned) {
     // During manual delivery, a message without a name is about to get one.
     if (now.isManual()) {
       return List.of();
     }
+    var own = Stream.concat(fold.traffic().landing(), pinned.stream()).distinct().toList();
+    var ties =
+        own.stream()
+            .filter(it -> it.showsTie)
+            .map(it -> it.flight.frame())
+            .collect(Collectors.toSet());
     var flights =
-        now.flights().values().stream()
-            .filter(it -> !it.waits() && (pinned.contains(it.frame()) || lands(it, now)))
+        Stream.concat(
+                own.stream().flatMap(it -> Stream.ofNullable(now.flights().get(it.flight.frame()))),
+                toExternal(now))
+            .filter(it -> !it.waits())
             .sorted(Transit.BY_ARRIVAL)
             .toList();
     var forecasts = new HashMap<String, Forecast>();
     var landings = new ArrayList<Landing>();
     for (var flight : flights) {
-      var transit = fold.traffic().find(flight.frame());
       now.node(flight.link().to())
           .map(node -> forecasts.computeIfAbsent(node.name(), _ -> new Forecast(now, node)))
-          .ifPresent(it -> landings.add(it.next(flight, transit != null && transit.showsTie)));
+          .ifPresent(it -> landings.add(it.next(flight, ties.contains(flight.frame()))));
     }
     return landings;
   }
 
-  /// No delivery at an external node is reported, so there is only the snapshot's estimate.
-  private boolean lands(InFlightMessage flight, ClusterSnapshot now) {
-    if (flight.isExternal()) {
-      return flight.message().kind().isQuorum() || StateChange.isPossible(flight, now);
-    }
-    var transit = fold.traffic().find(flight.frame());
-    return transit != null && transit.lands && fold.traffic().isRunning(transit.to());
+  /// No end of these messages is reported, so there is only the snapshot's estimate.
+  private static Stream<InFlightMessage> toExternal(ClusterSnapshot now) {
+    return !now.hasSeenExternal() && !now.isTraced()
+        ? Stream.empty()
+        : now.flights().values().stream()
+            .filter(InFlightMessage::isExternal)
+            .filter(it -> it.message().kind().isQuorum() || StateChange.isPossible(it, now));
   }
 
   /// What is there only because it is told comes first, so that it covers no mark.
@@ -166,7 +171,7 @@ public final class LandingFinder {
                 .filter(it -> !it.isInFlight() && !marks.contains(it))
                 .sorted(Comparator.comparingLong(Transit::endPosition)),
             marks.stream())
-        .map(it -> ended(it, journal))
+        .map(it -> landed(it, journal))
         .toList();
   }
 
@@ -174,7 +179,7 @@ public final class LandingFinder {
       Told told, List<Landing> moving, Journal journal, ClusterSnapshot now) {
     var message = told.message();
     if (!message.isInFlight()) {
-      return Optional.of(ended(message, journal));
+      return Optional.of(landed(message, journal));
     }
     var flight = now.flights().get(message.flight.frame());
     return flight != null && flight.waits()
@@ -182,7 +187,7 @@ public final class LandingFinder {
         : moving.stream().filter(it -> it.frame().equals(message.flight.frame())).findFirst();
   }
 
-  private Landing ended(Transit message, Journal journal) {
+  private Landing landed(Transit message, Journal journal) {
     var replaced = message.replaced == null ? replaced(message, journal) : message.replaced;
     message.replaced = replaced;
     var outcome = Objects.requireNonNull(message.outcome);

@@ -25,7 +25,7 @@ record LandingFold(Traffic traffic, Marks marks, Teller teller, @Nullable Exchan
       marks.accept(entry.event());
       teller.accept(entry);
     } else if (traffic.isRunning(message.to())) {
-      teller.accept(entry, message, exchange);
+      teller.acceptMessage(entry, message, exchange);
       var hasCards = traffic.runningCount() <= Replicas.MAX_BAR_NODES;
       if (message.lands && !message.isInFlight() && hasCards) {
         marks.add(message);

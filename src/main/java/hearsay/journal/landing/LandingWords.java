@@ -11,12 +11,14 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.landing.Landing.Outcome;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Says in a few words what came of a landing that has no [SlotComparison].
 public final class LandingWords {
   private static final Texts TEXTS = Texts.of(LandingWords.class);
+
+  /// More do not fit under a card.
+  private static final int MAX_ITEMS = 2;
 
   private LandingWords() {}
 
@@ -53,13 +55,14 @@ public final class LandingWords {
 
   private static String change(ReplicaState before, ReplicaState after) {
     if (before instanceof CartState old && after instanceof CartState next) {
-      var items =
-          Stream.concat(only(next, old, "+ "), only(old, next, "− "))
-              .collect(Collectors.joining(", "));
       if (next.view().basis() instanceof Basis.Siblings(var siblings) && siblings.size() > 1) {
         return TEXTS.get("siblings", siblings.size());
       }
-      return items.isEmpty() ? TEXTS.get("same.items") : items;
+      var items = Stream.concat(only(next, old, "+ "), only(old, next, "− ")).toList();
+      if (items.size() > MAX_ITEMS) {
+        return String.join(", ", items.subList(0, MAX_ITEMS)) + ", …";
+      }
+      return items.isEmpty() ? TEXTS.get("same.items") : String.join(", ", items);
     }
     return TEXTS.get(
         "change",

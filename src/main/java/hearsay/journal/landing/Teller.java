@@ -96,7 +96,7 @@ final class Teller {
   /// Takes an entry about a message.
   ///
   /// @param exchange the exchange that the entry begins or continues, if exchanges are told
-  void accept(JournalEntry entry, Transit message, @Nullable Exchange exchange) {
+  void acceptMessage(JournalEntry entry, Transit message, @Nullable Exchange exchange) {
     hasSent = true;
     long atNanos = entry.atNanos();
     if (next != null && isRead(atNanos)) {

@@ -27,6 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the messages to the running nodes, and decides which of them land: those that are first
@@ -56,6 +58,7 @@ final class Traffic {
   /// Holds those that have ended too, because a duplicate may follow.
   private final Map<FrameKey, Transit> transits = new HashMap<>();
 
+  private final Set<Transit> inFlight = new LinkedHashSet<>();
   private final Ties ties = new Ties();
   private boolean hasCorrectMerge;
 
@@ -116,6 +119,11 @@ final class Traffic {
     return isStop ? ((JournalEvent.NodeEvent) event).node() : null;
   }
 
+  /// Returns the messages in flight that land.
+  Stream<Transit> landing() {
+    return inFlight.stream().filter(it -> it.lands && isRunning(it.to()));
+  }
+
   boolean isRunning(String node) {
     return receivers.containsKey(node);
   }
@@ -145,6 +153,7 @@ final class Traffic {
     var transit = new Transit(flight, receiver == null ? VersionedCounter.ZERO : receiver.state);
     transit.updates = updates;
     transits.put(flight.frame(), transit);
+    inFlight.add(transit);
     if (receiver != null) {
       var original = transit.isDuplicate() ? transits.get(flight.frame().original()) : null;
       transit.lands = flight.message().kind().isQuorum() || (original != null && original.lands);
@@ -186,7 +195,7 @@ final class Traffic {
     var transit = findOrCopy(held.frame());
     if (transit != null) {
       transit.flight = timed(transit.flight, held.frame(), held.dueNanos(), held.name());
-      review(transit.to());
+      review(transit.to(), it -> transit.lands ? it.isAheadOf(transit) : it.equals(transit));
     }
     return transit;
   }
@@ -229,12 +238,13 @@ final class Traffic {
       var receiver = receivers.get(transit.to());
       transit.held = receiver == null ? transit.held : receiver.state;
       end(transit, entry, Outcome.LOST);
-      review(transit.to());
+      review(transit.to(), _ -> transit.lands);
     }
     return transit;
   }
 
   private void end(Transit transit, JournalEntry entry, Outcome outcome) {
+    inFlight.remove(transit);
     transit.end = entry;
     transit.outcome = outcome;
     if (transit.flight.dueNanos() == Long.MAX_VALUE) {
@@ -254,15 +264,17 @@ final class Traffic {
       if (state instanceof VersionedCounter) {
         latest(receiver.landing).reversed().forEach(it -> ties.offer(it, state));
       }
-      review(node);
+      review(node, _ -> true);
     }
   }
 
   /// Lets those messages land that nothing forestalls any longer.
-  private void review(String node) {
+  private void review(String node, Predicate<Transit> isAffected) {
     var receiver = receivers.get(node);
     if (receiver != null && !receiver.forestalled.isEmpty()) {
-      latest(receiver.forestalled).stream()
+      receiver.forestalled.reversed().stream()
+          .limit(MAX_COMPARED)
+          .filter(isAffected)
           .sorted(Comparator.comparing(it -> it.flight, Transit.BY_ARRIVAL))
           .forEach(it -> review(it, receiver));
     }
