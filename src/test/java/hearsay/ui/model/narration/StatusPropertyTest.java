@@ -2,6 +2,9 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.Cluster;
+import hearsay.cluster.MemoryHost;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.Reception;
@@ -16,6 +19,8 @@ import hearsay.ui.model.narration.inside.InsideClaim;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.verify.simulation.Schedule;
 import hearsay.verify.simulation.Simulation;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -57,12 +62,18 @@ class StatusPropertyTest {
   }
 
   @Test
-  void everyClaimOfTheInsideStageHolds() {
+  void everyClaimOfTheInsideStageHolds() throws IOException {
     for (int seed = 0; seed < RUNS / 3; seed++) {
       var rule = seed % 2 == 0 ? Rule.PN : Rule.VERSIONED;
       var constraints = new Schedule.Constraints(3, 6, rule, InjectedBug.NONE, false);
       var entries = Simulation.record(Schedule.generate(seed, constraints)).entries();
       seen.addAll(InsideClaimChecker.checkAll(Journal.recorded(ClusterSnapshot.EMPTY, entries)));
+    }
+    // Those runs always have news, so only idle nodes get an exchange told that changes nothing.
+    var host = new MemoryHost();
+    try (var idle = Cluster.start(ClusterSettings.of(3).withHost(host))) {
+      host.scheduler().sleep(Duration.ofSeconds(15));
+      seen.addAll(InsideClaimChecker.checkAll(idle.journal()));
     }
 
     assertThat(seen)
