@@ -2,13 +2,9 @@ package hearsay.ui.graph.model;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.CartState;
-import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.Operation;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
 import hearsay.journal.description.Replicas;
@@ -27,7 +23,6 @@ import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -208,9 +203,13 @@ public final class CardModels {
   private static CardLine withStateNote(
       CardLine line, NodeSnapshot node, Replicas replicas, CardMarks marks) {
     var isFree = line.text().isEmpty() || line.kind() == CardModel.LineKind.CHANGE;
-    return isFree && !marks.isStateHidden() && node.isRunning() && replicas.isUnusedAfterRestart(node)
+    return isFree
+            && !marks.isStateHidden()
+            && node.isRunning()
+            && replicas.isUnusedAfterRestart(node)
         ? new CardLine(
-            STATE.get("restarted", replicas.label(node.actor()), node.name()), CardModel.LineKind.EVENT)
+            STATE.get("restarted", replicas.label(node.actor()), node.name()),
+            CardModel.LineKind.EVENT)
         : line;
   }
 
