@@ -1,9 +1,8 @@
 package hearsay.ui.graph;
 
 import hearsay.journal.description.Description;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
-import hearsay.journal.landing.Forecast;
+import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -14,9 +13,7 @@ import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.flight.Motion;
 import hearsay.ui.graph.flight.Token;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.waiting.WaitingLayer;
-import hearsay.ui.model.presentation.Concealed;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -35,26 +32,9 @@ final class LandingLayer {
 
   /// Returns whether a message has landed since the last call.
   boolean update(ClusterSnapshot now, Landings landings, FlightTable.View view) {
-    var plan = view.plan();
-    var concealed = view.concealed();
-    var hasRoom = plan.boxes().size() <= LandingMarks.MAX_CARDS;
-    var isShown =
-        plan.metrics().size() != CardSize.DOT
-            && !concealed.contains(Concealed.STATE)
-            && !now.isTraced();
-    var shown =
-        landings.ended().stream()
-            .filter(it -> isShown && (hasRoom || landings.isTold(it.frame())))
-            // The arrows of a round show which calls were lost.
-            .filter(it -> it.outcome() != Outcome.LOST || !now.rounds().isOn())
-            .toList();
     var before = ended.stream().map(Token::landing).toList();
-    var replicas = shown.isEmpty() ? null : Replicas.of(now);
-    ended =
-        shown.stream()
-            .map(it -> view.token(it, Objects.requireNonNull(replicas)).among(landings))
-            .toList();
-    return !before.containsAll(shown);
+    ended = view.ended(now, landings);
+    return !ended.stream().map(Token::landing).allMatch(before::contains);
   }
 
   /// Whether the delivery or loss at a journal position leaves a mark.
@@ -121,11 +101,7 @@ final class LandingLayer {
         .leaving()
         .forEach(
             (flight, place) ->
-                Forecast.of(flight, now)
-                    .map(
-                        it ->
-                            view.token(it, Replicas.of(now))
-                                .waitedAs(String.valueOf(flight.name())))
+                view.leaving(flight, now)
                     .flatMap(it -> stage.motion(it, place))
                     .ifPresent(it -> it.paint(surface, time)));
   }

@@ -11,6 +11,7 @@ import hearsay.journal.landing.Forecast;
 import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
@@ -83,6 +84,30 @@ public final class FlightTable {
     public Token token(Landing landing, Replicas replicas) {
       return Token.of(landing, replicas, plan.metrics().size(), shown.areNamed(), concealed);
     }
+
+    /// Returns the messages that have ended and leave a mark, oldest first.
+    public List<Token> ended(ClusterSnapshot now, Landings landings) {
+      if (landings.ended().isEmpty()
+          || plan.metrics().size() == CardSize.DOT
+          || concealed.contains(Concealed.STATE)
+          || now.isTraced()) {
+        return List.of();
+      }
+      var hasRoom = plan.boxes().size() <= LandingMarks.MAX_CARDS;
+      var replicas = Replicas.of(now);
+      return landings.ended().stream()
+          .filter(it -> hasRoom || landings.isTold(it.frame()))
+          // The arrows of a round show which calls were lost.
+          .filter(it -> it.outcome() != Landing.Outcome.LOST || !now.rounds().isOn())
+          .map(it -> token(it, replicas).among(landings))
+          .toList();
+    }
+
+    /// Returns the token of a waiting message that is about to be delivered.
+    public Optional<Token> leaving(InFlightMessage flight, ClusterSnapshot now) {
+      return Forecast.of(flight, now)
+          .map(it -> token(it, Replicas.of(now)).waitedAs(String.valueOf(flight.name())));
+    }
   }
 
   private final List<Dot> dots;
@@ -146,7 +171,7 @@ public final class FlightTable {
 
   /// Between discs, only the told message has room for a token, in the gap between two islands. On
   /// *Inside*, it always has one, and so has the message that the user has picked.
-  private static Map<FrameKey, Token> tokens(
+  public static Map<FrameKey, Token> tokens(
       ClusterSnapshot snapshot, Landings landings, View view) {
     var tokens = new HashMap<FrameKey, Token>();
     if (view.concealed().contains(Concealed.STATE) || snapshot.flights().isEmpty()) {
