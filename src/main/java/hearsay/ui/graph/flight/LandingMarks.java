@@ -28,6 +28,9 @@ public final class LandingMarks {
 
   private static final double MIN_FONT = 11;
 
+  /// The font size of a lost message at which its labels have [#MIN_FONT].
+  private static final double MIN_LOST_EM = 15;
+
   /// A remark under a card.
   ///
   /// @param x the middle of the slot to which it points
@@ -46,7 +49,7 @@ public final class LandingMarks {
   /// @param taken what the mark of a lost message avoids, such as the marks of cuts
   public LandingMarks(LandingStage stage, List<Token> ended, Collection<Box> taken) {
     this.stage = stage;
-    small = new BadgePainter(stage.palette(), Math.max(MIN_FONT, 0.85 * stage.em()));
+    small = new BadgePainter(stage.palette(), Math.max(MIN_LOST_EM, 0.85 * stage.em()));
     var byCard = new LinkedHashMap<String, Map<Object, Remark>>();
     var drawn =
         ended.stream().filter(it -> stage.plan().route(it.landing().link()) != null).toList();
@@ -132,6 +135,7 @@ public final class LandingMarks {
             it ->
                 Box.around(
                     route.at(it), Math.max(word, size.width()), size.height() + 1.2 * stage.em()))
+        .map(stage::inside)
         .min(comparingDouble(it -> it.overlapArea(others)))
         .orElseThrow();
   }
