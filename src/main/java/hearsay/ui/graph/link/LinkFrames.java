@@ -4,6 +4,7 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CardPlan;
@@ -42,6 +43,13 @@ public final class LinkFrames {
     var pairs = HashSet.<Link>newHashSet(snapshot.links().size() / 2);
     snapshot.links().values().forEach(link -> pairs.add(pair(link, plan)));
     return pairs;
+  }
+
+  /// Returns the bounds of the marks on the cut links.
+  public static Set<Box> cutMarks(ClusterSnapshot snapshot, CardPlan plan) {
+    return snapshot.links().values().stream().anyMatch(it -> it.faults().isSevered())
+        ? Set.copyOf(of(snapshot, pairs(snapshot, plan), plan, Emphasis.NONE).marks().values())
+        : Set.of();
   }
 
   private static Link pair(LinkSnapshot link, CardPlan plan) {

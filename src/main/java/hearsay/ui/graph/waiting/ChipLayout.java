@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /// The places of waiting messages. A message takes a free place behind the older ones on its link
 /// when it begins to wait, and keeps it. Replaying the [WaitHistory] therefore always gives the
-/// same places, whatever happens later and whatever states the messages carry.
+/// same places, whatever states the messages carry. Only a cut moves a message, off its mark.
 final class ChipLayout {
   /// The distance between the places that are tried, in em.
   private static final double STEP_EMS = 0.25;
@@ -38,21 +38,19 @@ final class ChipLayout {
   private final ChipPlan.Room room;
   private final double em;
 
-  /// The cards and their badges.
+  /// The cards, their badges and the marks of cuts.
   private final List<Box> obstacles;
 
   private final Box usual;
   private final Replicas replicas;
   private final Map<Chip.Id, Place> places = new LinkedHashMap<>();
 
-  private ChipLayout(ChipPlan.Room room, Box usual, Replicas replicas) {
+  private ChipLayout(ChipPlan.Room room, List<Box> obstacles, Box usual, Replicas replicas) {
     this.replicas = replicas;
     this.room = room;
     this.usual = usual;
     em = room.em();
-    obstacles =
-        Stream.concat(room.cards().boxes().values().stream(), room.cards().badges().stream())
-            .toList();
+    this.obstacles = obstacles;
   }
 
   /// Returns the centres of the messages that still wait. Those beyond the capacity of their link
@@ -60,8 +58,12 @@ final class ChipLayout {
   ///
   /// @param usual the size of a typical message that shows its content
   static Map<Chip.Id, Point> centers(
-      List<WaitHistory.Change> history, ChipPlan.Room room, Box usual, Replicas replicas) {
-    var layout = new ChipLayout(room, usual, replicas);
+      List<WaitHistory.Change> history,
+      ChipPlan.Room room,
+      List<Box> obstacles,
+      Box usual,
+      Replicas replicas) {
+    var layout = new ChipLayout(room, obstacles, usual, replicas);
     for (var change : history) {
       var id = change.id();
       if (change.isStart()) {

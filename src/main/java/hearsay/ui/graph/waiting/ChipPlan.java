@@ -10,6 +10,7 @@ import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
+import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -49,7 +50,7 @@ final class ChipPlan {
   private static final double CROWDED_HEIGHT_EMS = 29;
 
   /// The size of a typical message with content, in em.
-  private static final Box COUNTER_EMS = new Box(0, 0, 3.4, 3.2);
+  private static final Box COUNTER_EMS = new Box(0, 0, 3.4, 3.8);
 
   private static final Box CART_EMS = new Box(0, 0, 5.4, 3.6);
 
@@ -76,6 +77,10 @@ final class ChipPlan {
 
     Room(CardPlan cards, Box area, boolean isContentHidden) {
       this(cards, area, isContentHidden, false);
+    }
+
+    private Room scaled(boolean staysNamed, double factor) {
+      return new Room(cards, area, isContentHidden, staysNamed, factor, entriesEm);
     }
 
     /// What follows the name of a message in its title, if messages are named.
@@ -117,25 +122,27 @@ final class ChipPlan {
 
   private ChipPlan() {}
 
-  /// Returns one chip for each place, oldest first. Named messages that would cover each other
-  /// shrink, and then do without their types.
+  /// Returns one chip for each place, oldest first. Named messages that would leave their links or
+  /// cover each other shrink. If they still cover each other, they do without their types.
   static List<Chip> of(ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room) {
-    var chips = placed(snapshot, history, room);
-    if (!room.areNamed() || areApart(chips)) {
+    if (history.isEmpty()) {
+      return List.of();
+    }
+    var obstacles = new ArrayList<>(room.cards().boxes().values());
+    obstacles.addAll(room.cards().badges());
+    obstacles.addAll(LinkFrames.cutMarks(snapshot, room.cards()));
+    var chips = placed(snapshot, history, room, obstacles);
+    if (!room.areNamed() || (areApart(chips) && chips.stream().allMatch(ChipPlan::isOnLink))) {
       return chips;
     }
-    var staysNamed = room.scale() > CROWDED_SCALE;
-    var scale = staysNamed ? CROWDED_SCALE : SCALE;
-    return of(
-        snapshot,
-        history,
-        new Room(
-            room.cards(),
-            room.area(),
-            room.isContentHidden(),
-            staysNamed,
-            scale,
-            room.entriesEm()));
+    chips = placed(snapshot, history, room.scaled(true, CROWDED_SCALE), obstacles);
+    return areApart(chips)
+        ? chips
+        : placed(snapshot, history, room.scaled(false, SCALE), obstacles);
+  }
+
+  private static boolean isOnLink(Chip chip) {
+    return chip.link().distance(chip.center()) < 1;
   }
 
   private static boolean areApart(List<Chip> chips) {
@@ -145,7 +152,7 @@ final class ChipPlan {
   }
 
   private static List<Chip> placed(
-      ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room) {
+      ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room, List<Box> obstacles) {
     var ems = snapshot.rule().type().isCounter() ? COUNTER_EMS : CART_EMS;
     var em = Math.max(room.em(), room.entriesEm());
     var usual = new Box(0, 0, ems.width() * em, ems.height() * em);
@@ -153,7 +160,7 @@ final class ChipPlan {
     snapshot.waiting().forEach(message -> waiting.put(Chip.Id.of(message), message));
     var replicas = Replicas.of(snapshot);
     var stacks = new LinkedHashMap<Point, Chip>();
-    ChipLayout.centers(history, room, usual, replicas)
+    ChipLayout.centers(history, room, obstacles, usual, replicas)
         .forEach(
             (id, center) -> {
               var message = waiting.get(id);
@@ -164,7 +171,7 @@ final class ChipPlan {
     var chips = new ArrayList<>(stacks.values());
     for (var i = 0; i < chips.size() && waiting.size() <= MAX_WITH_CONTENT; i++) {
       var chip = chips.remove(i);
-      chips.add(i, largest(chip, chips, replicas, room));
+      chips.add(i, largest(chip, chips, obstacles, replicas, room));
     }
     return List.copyOf(chips);
   }
@@ -187,12 +194,12 @@ final class ChipPlan {
         List.of());
   }
 
-  private static Chip largest(Chip compact, List<Chip> others, Replicas replicas, Room room) {
+  private static Chip largest(
+      Chip compact, List<Chip> others, List<Box> obstacles, Replicas replicas, Room room) {
     if (room.isContentHidden() || room.areNamed() || !compact.behind().isEmpty()) {
       return compact;
     }
-    var taken = new ArrayList<>(room.cards().boxes().values());
-    taken.addAll(room.cards().badges());
+    var taken = new ArrayList<>(obstacles);
     others.forEach(other -> taken.addAll(other.covered()));
     var brief = MessageContent.of(compact.message().message(), replicas, MAX_BRIEF_CELLS);
     var least = brief.form() == MessageContent.Form.LINES ? SMALLEST_EM : room.entriesEm();

@@ -9,6 +9,7 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
+import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.pulse.Approach;
@@ -87,7 +88,7 @@ public final class WaitingLayer {
       waiting = next;
       history = next.isEmpty() ? List.of() : WaitHistory.of(journal, snapshot);
     }
-    if (hasChanged || (isRoomNew && !waiting.isEmpty())) {
+    if (hasChanged || (!waiting.isEmpty() && (isRoomNew || hasOtherCuts(snapshot)))) {
       var before = chips;
       chips = ChipPlan.of(snapshot, history, room);
       animate(before, now);
@@ -97,6 +98,13 @@ public final class WaitingLayer {
     shown = snapshot;
     arriving.values().removeIf(it -> isStill || it.isOver(nanos));
     controls.onFrame(canAct, now.isLive(), nanos);
+  }
+
+  @SuppressWarnings("ReferenceEquality") // as in show
+  private boolean hasOtherCuts(ClusterSnapshot next) {
+    return shown.links() != next.links()
+        && !LinkFrames.cutMarks(shown, room.cards())
+            .equals(LinkFrames.cutMarks(next, room.cards()));
   }
 
   private static Map<Chip.Id, Chip> byId(List<Chip> chips) {

@@ -1,0 +1,47 @@
+package hearsay.ui.graph.waiting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Rule;
+import hearsay.run.StoryRecorder;
+import hearsay.story.Story;
+import hearsay.ui.draw.TextSize;
+import hearsay.ui.graph.Stages;
+import hearsay.ui.graph.layout.ClusterLayout;
+import hearsay.ui.graph.link.LinkFrames;
+import hearsay.ui.graph.link.LinkRouter;
+import hearsay.ui.model.settings.DetailLevel;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@Tag("long")
+class ChipsBesideCutsTest {
+  @ParameterizedTest
+  @CsvSource({"3, true", "4, true", "4, false", "5, false"})
+  void aMessageStaysOnItsLinkAndCoversNoCutMark(int nodes, boolean isInside) throws Exception {
+    var story = Story.parse("n1+1>m1; keep m1; cut n1-n3");
+    var journal =
+        StoryRecorder.record(story, ClusterSettings.of(nodes).withRule(Rule.VERSIONED)).journal();
+    var now = journal.latest();
+    var text = TextSize.of(DetailLevel.LECTURE, true, 1);
+    for (var area : Stages.WHOLE) {
+      var plan =
+          ClusterLayout.plan(
+              area.width(), area.height(), now.nodes().keySet(), now, Map.of(), text, isInside);
+      var cards = new LinkRouter().route(plan.snapped(), now, area);
+      var marks = LinkFrames.cutMarks(now, cards);
+
+      var chips =
+          ChipPlan.of(
+              now, WaitHistory.of(journal, now), new ChipPlan.Room(cards, area, false, isInside));
+
+      assertThat(marks).isNotEmpty();
+      assertThat(chips).as("%s", area).hasSize(nodes - 2);
+      assertThat(chips).as("%s", area).allMatch(it -> it.box().overlapArea(marks) == 0);
+      assertThat(chips).as("%s", area).allMatch(it -> it.link().distance(it.center()) < 1);
+    }
+  }
+}
