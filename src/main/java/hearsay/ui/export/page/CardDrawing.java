@@ -95,18 +95,29 @@ final class CardDrawing {
 
   List<String> face(CardState state) {
     var svg = new Markup(shape.smallest);
+    draw(svg, state);
+    return svg.elements();
+  }
+
+  CardSlots slots(CardState state) {
+    return draw(new Markup(shape.smallest), state);
+  }
+
+  private CardSlots draw(Markup svg, CardState state) {
+    var slots = new CardSlots(new Box(0, 0, width, shape.metrics.faceHeight()));
     double radius = !isDisc ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : width / 2;
     svg.rectangle("card", new Box(0, 0, width, shape.metrics.memoryHeight()), radius);
     if (isDisc) {
       drawDisc(svg, state);
     } else {
-      svg.section("content", () -> drawContent(svg, state));
+      slots.setFloor(shape.metrics.height() + (below(state).isEmpty() ? 0 : 1.5 * remarkSize()));
+      svg.section("content", () -> drawContent(svg, state, slots));
       drawRemarks(svg, state);
     }
     if (state.content().has(Kind.DELIVERED)) {
       svg.section("buffer", () -> drawBuffer(svg, state.content()));
     }
-    return svg.elements();
+    return slots;
   }
 
   private void drawDisc(Markup svg, CardState state) {
@@ -125,17 +136,18 @@ final class CardDrawing {
     }
   }
 
-  private void drawContent(Markup svg, CardState state) {
+  private void drawContent(Markup svg, CardState state, CardSlots slots) {
     var cart = state.content().cart();
     if (!state.emptied().isEmpty()) {
       drawEmptied(svg, state.emptied());
     } else if (state.isOpened() && hasPair(state)) {
-      drawMemory(svg, state);
+      drawMemory(svg, state, slots);
     } else if (cart == null) {
-      drawCounter(svg, state);
+      drawCounter(svg, state, slots);
     } else {
       double top = pad + header + 0.25 * em;
       var box = new Box(pad, top, width - 2 * pad, Math.max(0, height - pad / 2 - top));
+      slots.put(null, box);
       new CartDrawing(svg, em).draw(state.content(), cart, box, isFull);
       if (!cart.clock().isEmpty()) {
         double room = width - 3 * pad - chip;
@@ -155,7 +167,7 @@ final class CardDrawing {
   }
 
   /// The value stands beside a short name, and under a long one.
-  private void drawCounter(Markup svg, CardState state) {
+  private void drawCounter(Markup svg, CardState state, CardSlots slots) {
     double spare = height - 2 * pad - header;
     double wanted =
         Math.max((isFull ? 0.38 : 0.48) * height, RowDrawing.LABELLED_ENTRY * shape.smallest);
@@ -179,7 +191,7 @@ final class CardDrawing {
     }
     if (hasRows) {
       new RowDrawing(svg, em)
-          .drawState(state.content(), new Box(pad, floor, width - 2 * pad, rows));
+          .drawState(state.content(), new Box(pad, floor, width - 2 * pad, rows), slots);
     }
   }
 
@@ -189,7 +201,7 @@ final class CardDrawing {
   }
 
   /// Draws the face of an opened card. A low face has its content beside the name.
-  private void drawMemory(Markup svg, CardState state) {
+  private void drawMemory(Markup svg, CardState state, CardSlots slots) {
     boolean isLow = height < 5 * em;
     double small = Math.max(shape.smallest, 0.82 * em);
     var memory = NODE.get("memory");
@@ -209,6 +221,9 @@ final class CardDrawing {
     boolean hasLabels = labels.stream().allMatch(it -> svg.fits(it, half));
     double floor = height - (hasLabels ? RowDrawing.LINE * small : 0) - pad / 2;
     double size = Math.min(3 * em, 1.1 * (floor - top));
+    slots.put(null, new Box(width - pad - half, top, half, floor - top));
+    // A comparison takes the place of the version's label.
+    slots.setFloor((top + floor) / 2 + 0.38 * size);
     var figures = List.of(state.value(), state.version().substring(hasLabels ? 1 : 0));
     for (int place = 0; place < 2; place++) {
       double x = width - pad - (1.5 - place) * half;
@@ -225,15 +240,23 @@ final class CardDrawing {
     }
   }
 
+  private double remarkSize() {
+    return Math.clamp(em, shape.smallest, LARGEST_REMARK);
+  }
+
+  private static String below(CardState state) {
+    var role = state.role() == GossipRole.NONE ? "" : state.role().text();
+    return !state.below().isEmpty()
+        ? state.below()
+        : state.heard().isEmpty() ? role : state.heard();
+  }
+
   private void drawRemarks(Markup svg, CardState state) {
-    double size = Math.clamp(em, shape.smallest, LARGEST_REMARK);
+    double size = remarkSize();
     if (isFull || state.isHarmed()) {
       drawRemark(svg, state.above(), "tag above", -0.6 * size, size);
     }
-    var role = state.role() == GossipRole.NONE ? "" : state.role().text();
-    var below =
-        !state.below().isEmpty() ? state.below() : state.heard().isEmpty() ? role : state.heard();
-    drawRemark(svg, below, "tag below", shape.metrics.height() + 0.65 * size, size);
+    drawRemark(svg, below(state), "tag below", shape.metrics.height() + 0.65 * size, size);
   }
 
   /// A remark shrinks to about the card's width, and then sticks out before it is shortened.

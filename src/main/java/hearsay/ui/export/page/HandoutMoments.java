@@ -47,6 +47,7 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
       if (index == beats.size() - 1
           || (index > 0 && beat.isDiscussed())
           || (beat.hasCards() && HandoutPicture.isWaiting(page, scene, beat.millis()))
+          || (beat.hasCards() && HandoutPicture.hasRefusal(scene, beat.millis()))
           || !Track.at(scene.path("calls"), beat.millis()).isEmpty()
           || merges(scene, beat)
           || merges(scene, beats.get(index + 1))) {

@@ -133,8 +133,10 @@ final class HandoutPicture {
     }
     waits(layout, millis)
         .forEach(it -> parts.add(markup(it.path("surroundings")) + markup(it.path("body"))));
+    parts.add(markup(marks(layout, millis).path("picture")));
     double top = layout.path("top").asDouble(-MARGIN);
     double bottom = layout.path("height").asDouble() + (layout.has("top") ? 0 : MARGIN);
+    bottom = Math.max(bottom, layout.path("bottom").asDouble());
     return Drawing.of(
         plan.path("card").asString(),
         new Box(0, top, layout.path("width").asDouble(), bottom - top),
@@ -179,6 +181,8 @@ final class HandoutPicture {
                 Stream.of(page.path("texts").path("graph")),
                 cards(millis).map(it -> it.path("spoken")),
                 panels,
+                Stream.of(
+                    page.path("descriptions").path(marks(layout, millis).path("spoken").asInt(-1))),
                 waits(layout, millis).map(it -> it.path("description")),
                 Stream.of(Track.at(scene.path("links"), millis)))
             .flatMap(it -> it));
@@ -197,6 +201,7 @@ final class HandoutPicture {
       signs.add("round");
     }
     Track.at(layout.path("links"), millis).path("faults").forEach(it -> signs.add(it.asString()));
+    marks(layout, millis).path("signs").forEach(it -> signs.add(it.asString()));
     if (!layout.has("band")) {
       calls.kinds(millis).forEach(signs::add);
       waits(layout, millis).findAny().ifPresent(_ -> signs.add("waiting"));
@@ -261,6 +266,17 @@ final class HandoutPicture {
             .flatMap(it -> scene.path(it).valueStream())
             .anyMatch(it -> waits(it, millis).findAny().isPresent())
         || faces.anyMatch(it -> markup(page, it).contains("class='operation'"));
+  }
+
+  /// Returns whether some layout marks a message that was lost, or that changed nothing.
+  static boolean hasRefusal(JsonNode scene, long millis) {
+    return Stream.of("layouts", "insides")
+        .flatMap(it -> scene.path(it).valueStream())
+        .anyMatch(it -> marks(it, millis).has("isRefused"));
+  }
+
+  private static JsonNode marks(JsonNode layout, long millis) {
+    return Track.at(layout.path("marks"), millis);
   }
 
   /// Returns the places of the messages that wait on links.

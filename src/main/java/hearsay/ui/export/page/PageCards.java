@@ -1,10 +1,12 @@
 package hearsay.ui.export.page;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.journal.Journal;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.graph.flight.Slots;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardForm;
@@ -24,9 +26,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// What each node's card shows over time, taken from the window's [CardModel]s.
@@ -46,12 +50,15 @@ final class PageCards {
 
   private record Title(String text, int colour) {}
 
+  private record Face(CardDrawing.Shape shape, int card) {}
+
   private final Pool<String> nodes;
   private final Pool<Card> cards = new Pool<>();
   private final Pool<Title> names = new Pool<>();
   private final Pool<CardDrawing.Shape> shapes = new Pool<>();
   private final Map<String, Track> states = new HashMap<>();
   private final Map<String, Track> titles = new HashMap<>();
+  private final Map<Face, CardSlots> slots = new HashMap<>();
   private final Shades shades = new Shades();
 
   PageCards(Pool<String> nodes) {
@@ -162,12 +169,49 @@ final class PageCards {
 
   /// Returns the index of the pictures that a plan's cards use.
   int shapeOf(CardPlan plan, Box area, CardForm form) {
+    return shapes.indexOf(shape(plan, area, form));
+  }
+
+  private static CardDrawing.Shape shape(CardPlan plan, Box area, CardForm form) {
     var metrics = plan.metrics();
-    return shapes.indexOf(
-        new CardDrawing.Shape(
-            metrics,
-            form == CardForm.BUFFER && metrics.size() != CardSize.DOT,
-            area.width() <= WIDEST_PHONE ? SMALLEST_ON_PHONE : SMALLEST_ON_SLIDE));
+    return new CardDrawing.Shape(
+        metrics,
+        form == CardForm.BUFFER && metrics.size() != CardSize.DOT,
+        area.width() <= WIDEST_PHONE ? SMALLEST_ON_PHONE : SMALLEST_ON_SLIDE);
+  }
+
+  private CardDrawing drawing(CardDrawing.Shape shape) {
+    return new CardDrawing(shape, names.values().stream().map(Title::text).distinct().toList());
+  }
+
+  /// Returns the slots of a plan's cards at a time. Call it after the last sample.
+  Slots slots(CardPlan plan, Box area, CardForm form, long millis) {
+    var shape = shape(plan, area, form);
+    return new Slots() {
+      @Override
+      public Box of(String node, @Nullable ActorId replica) {
+        var box = plan.box(node);
+        return at(node).map(it -> it.of(replica).moved(box.x(), box.y())).orElse(box);
+      }
+
+      @Override
+      public double floor(String node) {
+        var box = plan.box(node);
+        return box.y() + at(node).map(CardSlots::floor).orElse(box.height());
+      }
+
+      private Optional<CardSlots> at(String node) {
+        return Optional.ofNullable(states.get(node))
+            .flatMap(it -> it.at(millis))
+            .map(Integer.class::cast)
+            .filter(it -> it != GONE)
+            .map(it -> slots.computeIfAbsent(new Face(shape, it), PageCards.this::slots));
+      }
+    };
+  }
+
+  private CardSlots slots(Face face) {
+    return drawing(face.shape).slots(cards.get(face.card).state);
   }
 
   /// Call it once all shapes are known.
@@ -178,7 +222,7 @@ final class PageCards {
         .putPOJO("titles", texts);
     var drawn = scene.putArray("shapes");
     for (var shape : shapes.values()) {
-      var drawing = new CardDrawing(shape, texts.stream().distinct().toList());
+      var drawing = drawing(shape);
       var json = drawn.addObject();
       var faces = json.putArray("faces");
       cards.values().forEach(it -> faces.add(pictures.add(drawing.face(it.state))));

@@ -13,8 +13,10 @@ import hearsay.journal.merge.ShownSides;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Lag;
 import hearsay.story.Cue;
+import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.NodePanels;
 import hearsay.ui.graph.model.CardForm;
@@ -30,9 +32,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.DoubleConsumer;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
@@ -71,6 +75,7 @@ final class PageData {
   private final MergeHistory merges;
   private final PageClock time;
   private final PageMessages messages;
+  private final PageLandings landings;
   private final PageCaptions captions;
   private final PageRounds rounds;
   private final PageDiagram diagram;
@@ -115,6 +120,7 @@ final class PageData {
         new PageClock(
             origin, begin, QuickRun.changes(journal, presses.getFirst().position(), last));
     messages = new PageMessages(nodes, time);
+    landings = new PageLandings(journal);
     captions = new PageCaptions(journal);
     merges = new MergeHistory(journal);
     rounds = new PageRounds(curves, nodes, pictures);
@@ -197,11 +203,14 @@ final class PageData {
         waits.changedMillis() < pressMillis
             ? 0
             : waits.changedMillis() + PageWaits.TRAVEL_MILLIS - time.millis();
-    time.hold(Math.max(1, travelMillis));
+    long restMillis = isStory ? landings.restMillis() : 0;
+    time.hold(Math.max(1, Math.max(travelMillis, restMillis - time.millis())));
     sample(/* isAtRest= */ isStory);
     var json = scene.withArrayProperty("presses").addObject();
     json.put("from", pressMillis)
-        .put("quiet", Math.min(time.millis(), changedMillis + PageWaits.TRAVEL_MILLIS))
+        .put(
+            "quiet",
+            Math.min(time.millis(), Math.max(restMillis, changedMillis + PageWaits.TRAVEL_MILLIS)))
         .put("time", time.millis());
     json.put("step", press.step())
         .put("hasSteps", press.hasSteps())
@@ -226,17 +235,15 @@ final class PageData {
   private void add(JournalEntry entry) {
     var event = entry.event();
     advanceTo(entry);
-    if (PageWaits.isDelivery(event, shown)) {
-      sample(/* isAtRest= */ false);
-      time.hold(Math.max(0, waits.placedMillis() - time.millis()) + PageWaits.TRAVEL_MILLIS);
-    }
+    PageWaits.deliveredBy(event, shown).ifPresent(this::deliver);
+    landings.add(entry, time.millis());
     inside.add(event, shown, time.millis());
     shown = shown.with(entry);
     captions.add(entry);
     graph.add(event);
     waits.add(event);
     if (event instanceof JournalEvent.FrameEvent frame) {
-      messages.add(frame, shown, press.isInside());
+      messages.add(frame, shown);
     }
     addBookmarks();
     isChanged |=
@@ -250,6 +257,15 @@ final class PageData {
     if (event instanceof JournalEvent.LogRecovered restart && press.isInside()) {
       replay(restart.node());
     }
+  }
+
+  /// Holds the run while a waiting message goes into its receiver.
+  private void deliver(InFlightMessage message) {
+    sample(/* isAtRest= */ false);
+    time.hold(Math.max(0, waits.placedMillis() - time.millis()));
+    waits.leave(message.frame(), time.millis());
+    landings.depart(message, shown, press, time.millis());
+    time.hold(PageLandings.DELIVERY_MILLIS);
   }
 
   /// Holds the run while a node replays its log, which really takes no visible time.
@@ -305,7 +321,8 @@ final class PageData {
     if (press.words().isEmpty()) {
       captions.show(status, millis, pressMillis);
     }
-    if (isChanged || isAtRest || !status.badges().equals(badges)) {
+    boolean areCardsNew = isChanged || isAtRest || !status.badges().equals(badges);
+    if (areCardsNew) {
       badges = status.badges();
       lag = Lag.of(shown).withSides(sides.running());
       var opened = press.isInside() ? inside.replayed(shown) : Map.<String, List<ReplicaState>>of();
@@ -313,7 +330,7 @@ final class PageData {
       states.sample(session.journal(), shown, badges, press.concealed(), marks, millis);
       isChanged = false;
     }
-    messages.sample(shown);
+    messages.sample(shown, landings.sample(shown, press, areCardsNew, millis));
     waits.sample(shown, millis);
     boolean hasStatus = !press.concealed().contains(Concealed.STATUS);
     var merge = table.filter(_ -> hasStatus && !press.isInside());
@@ -332,7 +349,7 @@ final class PageData {
         .putPOJO("lingers", lingers.json())
         .putPOJO("silences", silences.json());
     scene.set("real", time.real()).set("clock", time.samples());
-    messages.writeTo(scene, pictures);
+    messages.writeTo(scene);
     words.writeTo(scene);
     captions.writeTo(scene);
     rounds.writeTo(scene);
@@ -362,7 +379,16 @@ final class PageData {
     plans.values().stream()
         .distinct()
         .forEach(it -> ((ObjectNode) written.next()).put("shape", states.shapeOf(it, area, form)));
-    return layout.putPOJO(
-        "waits", waits.json(session.journal(), plans, area, isInside, nodes, pictures));
+    var chips = waits.chips(session.journal(), plans, area, isInside);
+    // The picture grows downwards, so that the marks of its lowest cards cover nothing.
+    var room = new Box(area.x(), area.y(), area.width(), 2 * area.height());
+    LongFunction<LandingStage> stages =
+        millis -> {
+          var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
+          var slots = states.slots(plan, area, form, millis);
+          return new LandingStage(plan, slots, room, PagePictures.PALETTE);
+        };
+    new LandingTracks(landings, messages, pictures, stages, chips).writeTo(layout, isInside);
+    return layout.putPOJO("waits", waits.json(chips, nodes, pictures));
   }
 }

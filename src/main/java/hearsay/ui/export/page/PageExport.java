@@ -60,7 +60,8 @@ public final class PageExport {
           "half",
           "worn",
           "slowed",
-          "reply",
+          "message",
+          "compared",
           "buffered",
           "released",
           "behind",
@@ -219,16 +220,6 @@ public final class PageExport {
   private void add(ObjectNode scene, PageData data, ClusterSnapshot end) {
     calls.add(data.calls());
     var type = end.rule().type();
-    var legend =
-        switch (type) {
-          case PN, VERSIONED -> TEXTS;
-          case CART -> Texts.of(PageExport.class, "cart");
-          case CUSTOM_COUNTER -> Texts.of(PageExport.class, "rule");
-        };
-    scene
-        .putObject("texts")
-        .put("digest", legend.get("digest"))
-        .put("taught", legend.get("taught"));
     page.withArrayProperty("scenes").add(scene.put("hasValues", type.isCounter()));
   }
 

@@ -37,11 +37,10 @@ final class PageLegend {
           new Sign("waiting", "waiting", ".waiting", "frame", TAG),
           new Sign("buffered", "buffered", "", "wait", RING),
           new Sign("released", "released", "", "frame", "M0-8L8 0L0 8L-8 0Z"),
-          // Only moving messages have the next four, so a handout has none of them.
-          new Sign("taught", "", ".news", "frame", TAG),
-          new Sign("nothing", "", ".old:not(.digest)", "frame old", TAG),
-          new Sign("digest", "", ".digest", "frame old", "M0-6L6 0L0 6L-6 0Z"),
-          new Sign("reply", "", ".reply", "frame reply", TAG),
+          // Only moving messages have the next two, so a handout has neither.
+          new Sign("message", "", ".news", "frame", RING),
+          new Sign("nothing", "", ".old", "frame old", "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0"),
+          new Sign("compared", "compared", "", "wait", "M-9-7H9V7H-9ZM-3-3L3 0L-3 3"),
           new Sign("lost", "lost", ".lost", "cross", "M-7-7L7 7M7-7L-7 7"));
 
   private PageLegend() {}

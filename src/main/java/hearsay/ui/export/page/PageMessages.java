@@ -1,25 +1,23 @@
 package hearsay.ui.export.page;
 
-import hearsay.engine.node.peer.Reception;
-import hearsay.engine.protocol.Message;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.ui.graph.flight.MessageShape;
 import hearsay.ui.graph.model.Bends;
 import hearsay.ui.graph.model.CardPlan;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The messages that move by themselves on a page: their ends, shape, timing and fate, and the
-/// periods in which they were redundant.
+/// The messages that move by themselves on a page: their ends, timing and fate, and the period in
+/// which they land. Each is a dot, unless [PageLandings] gives it a token.
 final class PageMessages {
-  /// If there are more messages than this, redundant ones are omitted so that the page opens
+  /// If there are more messages than this, those that never land are omitted so that the page opens
   /// quickly.
   private static final int MAX_MESSAGES = 30_000;
 
@@ -27,75 +25,60 @@ final class PageMessages {
   /// running during a pause.
   private final class Flight {
     final Link link;
-    final MessageShape shape;
-    final int body;
+    final int id = count++;
     final long sentTicks;
     final long sentMillis = time.millis();
-
-    /// The ages at which it becomes prominent and redundant, in turn. A message can stop being
-    /// redundant if its receiver loses state.
-    final List<Long> turns = new ArrayList<>();
-
     long endTicks;
     long lostMillis = -1;
-    boolean isSampled;
-    boolean isRedundant;
 
-    Flight(Link link, Message message, ClusterSnapshot now, boolean isNamed) {
+    /// The period in which it is among the [Landings], on the page's clock from `sentMillis`.
+    long landsFrom;
+
+    long landsUntil;
+
+    Flight(Link link, ClusterSnapshot now) {
       this.link = link;
-      shape = MessageShape.of(message);
-      body = bodies.indexOf(message, now, isNamed);
       sentTicks = time.ticks(now.atNanos());
       endTicks = sentTicks;
     }
 
-    @SuppressWarnings("EnumOrdinal") // the script indexes shapes in declaration order
     ObjectNode json() {
       return PageJson.object()
+          .put("id", id)
           .put("left", sentMillis)
           .put("sent", sentTicks)
           .put("took", endTicks - sentTicks)
           .put("lostAt", lostMillis)
           .put("from", nodes.indexOf(link.from()))
           .put("to", nodes.indexOf(link.to()))
-          .put("shape", shape.ordinal())
-          .put("body", body)
-          .putPOJO("turns", isSampled || isRedundant ? turns : List.of(0));
+          .put("landsFrom", landsFrom)
+          .put("landsUntil", landsUntil);
     }
   }
 
   private final Pool<String> nodes;
   private final PageClock time;
-  private final MessageBodies bodies = new MessageBodies();
   private final Map<FrameKey, Flight> flights = new LinkedHashMap<>();
+  private List<Flight> landing = List.of();
+  private int count;
 
   PageMessages(Pool<String> nodes, PageClock time) {
     this.nodes = nodes;
     this.time = time;
   }
 
-  /// @param isNamed whether a new message shows its type
-  void add(JournalEvent.FrameEvent event, ClusterSnapshot after, boolean isNamed) {
+  void add(JournalEvent.FrameEvent event, ClusterSnapshot after) {
     long ticks = time.ticks(after.atNanos());
     switch (event) {
-      case JournalEvent.FrameSent sent ->
-          flights.put(sent.frame(), new Flight(sent.link(), sent.message(), after, isNamed));
-      case JournalEvent.FrameDelivered it ->
-          end(it.frame(), ticks)
-              .ifPresent(
-                  flight ->
-                      flight.isRedundant =
-                          it.reception() == Reception.KNEW && !it.kind().isQuorum());
+      case JournalEvent.FrameSent sent -> flights.put(sent.frame(), new Flight(sent.link(), after));
+      case JournalEvent.FrameDelivered it -> end(it.frame(), ticks);
       case JournalEvent.FrameLost lost ->
           end(lost.frame(), ticks).ifPresent(flight -> flight.lostMillis = time.millis());
       case JournalEvent.FrameHeld held when held.name() != null -> flights.remove(held.frame());
       case JournalEvent.FrameHeld held -> {
         var moving = after.flights().get(held.frame());
         if (moving != null) { // it may be a copy, or have waited until now
-          flights.computeIfAbsent(
-                      held.frame(),
-                      _ -> new Flight(moving.link(), moving.message(), after, isNamed))
-                  .endTicks =
+          flights.computeIfAbsent(held.frame(), _ -> new Flight(moving.link(), after)).endTicks =
               time.ticks(held.dueNanos());
         }
       }
@@ -109,20 +92,29 @@ final class PageMessages {
     return flight;
   }
 
-  void sample(ClusterSnapshot shown) {
+  void sample(ClusterSnapshot shown, Landings landings) {
+    landing.forEach(it -> it.landsUntil = time.millis() - it.sentMillis);
+    landing =
+        landings.moving().stream()
+            .flatMap(it -> Stream.ofNullable(flights.get(it.frame())))
+            .toList();
+    for (var flight : landing) {
+      if (flight.landsUntil == 0) {
+        flight.landsFrom = time.millis() - flight.sentMillis;
+      }
+      flight.landsUntil = Integer.MAX_VALUE;
+    }
     for (var moving : shown.flights().values()) {
-      var flight = flights.get(moving.frame());
-      if (flight == null) {
-        continue;
-      }
-      if (MessageShape.isProminent(moving, shown) != (flight.turns.size() % 2 == 1)) {
-        flight.turns.add(flight.isSampled ? time.ticks(shown.atNanos()) - flight.sentTicks : 0);
-      }
-      flight.isSampled = true;
-      if (moving.isExternal()) {
+      var flight = moving.isExternal() ? flights.get(moving.frame()) : null;
+      if (flight != null) {
         flight.endTicks = time.ticks(moving.dueNanos());
       }
     }
+  }
+
+  /// Returns the number by which the page knows a message, unless that has come to wait.
+  Optional<Integer> idOf(FrameKey frame) {
+    return Optional.ofNullable(flights.get(frame)).map(it -> it.id);
   }
 
   /// Adds the paths of a plan's bent links, which messages follow, in one direction each.
@@ -141,13 +133,12 @@ final class PageMessages {
     }
   }
 
-  void writeTo(ObjectNode scene, PagePictures pictures) {
-    scene.putPOJO("bodies", bodies.json(pictures));
+  void writeTo(ObjectNode scene) {
     scene.set(
         "messages",
         PageJson.table(
             flights.values().stream()
-                .filter(it -> flights.size() <= MAX_MESSAGES || !it.isRedundant)
+                .filter(it -> flights.size() <= MAX_MESSAGES || it.landsUntil > 0)
                 .map(Flight::json)));
   }
 }

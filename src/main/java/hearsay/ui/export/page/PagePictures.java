@@ -4,6 +4,7 @@ import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
+import hearsay.ui.graph.flight.Motion;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.model.gossip.ShownCurve;
@@ -13,13 +14,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The still parts of a page's stage. Pictures share their equal SVG elements.
+/// The pictures of a page's stage. Pictures share their equal SVG elements.
 final class PagePictures {
   /// Pictures have the light colours, which the [#styles] replace in dark mode.
   static final Palette PALETTE = Palette.of(false);
 
   private final Pool<String> elements = new Pool<>();
   private final Pool<List<Integer>> pictures = new Pool<>();
+  private final Pool<String> descriptions = new Pool<>();
+  private final PageSprites sprites = new PageSprites(this);
 
   /// Returns the index of a drawing's picture.
   int add(Consumer<Surface> drawing) {
@@ -41,7 +44,19 @@ final class PagePictures {
     return PageJson.object().put("index", add(drawing)).put("width", width).put("height", height);
   }
 
+  /// Returns the index of what a motion shows between two of its times.
+  int add(Motion motion, double from, double until) {
+    return sprites.add(motion, from, until);
+  }
+
+  /// Returns the index of a description, which the pictures of all layouts share.
+  int addText(String description) {
+    return descriptions.indexOf(description);
+  }
+
   void writeTo(ObjectNode page) {
+    sprites.writeTo(page);
+    page.putPOJO("descriptions", descriptions.values());
     page.putPOJO("elements", elements.values()).putPOJO("pictures", pictures.values());
   }
 
@@ -67,6 +82,7 @@ final class PagePictures {
     colours.put("muted", palette.muted());
     colours.put("cut", palette.cut());
     colours.put("warning", palette.cutText());
+    colours.put("neutral", palette.accent());
     colours.put("good", palette.good());
     colours.put("link", palette.link());
     colours.put("behind", palette.behind());

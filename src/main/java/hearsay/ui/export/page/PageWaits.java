@@ -15,21 +15,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The messages that wait for the user on a page. Sending and delivering them takes no time in the
 /// run, so the page's clock holds while they travel.
 final class PageWaits {
-  /// The time from the sender to the place on the link, and from there to the receiver.
+  /// The time from the sender to the place on the link.
   static final long TRAVEL_MILLIS = 600;
 
   private static final class Wait {
     final Link link;
     final long sinceMillis;
     long untilMillis = Long.MAX_VALUE;
-    String fate = "";
+    boolean isLost;
 
     Wait(Link link, long sinceMillis) {
       this.link = link;
@@ -41,43 +42,46 @@ final class PageWaits {
   private final Map<FrameKey, Wait> open = new HashMap<>();
 
   /// The messages that wait from a time on.
-  private record Moment(long millis, ClusterSnapshot snapshot, Map<FrameKey, Wait> open) {}
+  private record Moment(ClusterSnapshot snapshot, Map<FrameKey, Wait> open) {}
 
-  private final List<Moment> moments = new ArrayList<>();
+  private final NavigableMap<Long, Moment> moments = new TreeMap<>();
+  private boolean areCutsChanged;
 
   /// Returns when the latest message to be sent has reached its place.
   long placedMillis() {
     return waits.isEmpty() ? 0 : waits.getLast().sinceMillis + TRAVEL_MILLIS;
   }
 
-  static boolean isDelivery(JournalEvent event, ClusterSnapshot before) {
+  /// Returns the waiting message that an event delivers, if any.
+  static Optional<InFlightMessage> deliveredBy(JournalEvent event, ClusterSnapshot before) {
     return event instanceof JournalEvent.FrameDelivered delivery
-        && Stream.ofNullable(before.flights().get(delivery.frame()))
-            .anyMatch(InFlightMessage::waits);
+        ? Optional.ofNullable(before.flights().get(delivery.frame())).filter(InFlightMessage::waits)
+        : Optional.empty();
+  }
+
+  /// Ends a wait before its delivery, because [PageLandings] draws the message from then on.
+  void leave(FrameKey frame, long millis) {
+    Objects.requireNonNull(open.get(frame)).untilMillis = millis;
   }
 
   void add(JournalEvent event) {
-    if (event instanceof JournalEvent.FrameDelivered it) {
-      setFate(it.frame(), "delivered");
-    } else if (event instanceof JournalEvent.FrameLost it) {
-      setFate(it.frame(), "lost");
-    }
-  }
-
-  private void setFate(FrameKey frame, String fate) {
-    var wait = open.get(frame);
-    if (wait != null) {
-      wait.fate = fate;
+    areCutsChanged |= event instanceof JournalEvent.LinkFaultsChanged;
+    var lost = event instanceof JournalEvent.FrameLost it ? open.get(it.frame()) : null;
+    if (lost != null) {
+      lost.isLost = true;
     }
   }
 
   void sample(ClusterSnapshot now, long millis) {
     var frames = now.waiting().stream().map(InFlightMessage::frame).collect(Collectors.toSet());
-    if (frames.equals(open.keySet())) {
+    if (frames.equals(open.keySet()) && (frames.isEmpty() || !areCutsChanged)) {
       return;
     }
+    areCutsChanged = false;
     open.forEach(
-        (frame, wait) -> wait.untilMillis = frames.contains(frame) ? Long.MAX_VALUE : millis);
+        (frame, wait) ->
+            wait.untilMillis =
+                frames.contains(frame) ? Long.MAX_VALUE : Math.min(millis, wait.untilMillis));
     open.keySet().retainAll(frames);
     for (var message : now.waiting()) {
       if (!open.containsKey(message.frame())) {
@@ -85,44 +89,47 @@ final class PageWaits {
         open.put(message.frame(), waits.getLast());
       }
     }
-    moments.add(new Moment(millis, now, Map.copyOf(open)));
+    moments.put(millis, new Moment(now, Map.copyOf(open)));
   }
 
   long changedMillis() {
-    return moments.isEmpty() ? 0 : moments.getLast().millis;
+    return moments.isEmpty() ? 0 : moments.lastKey();
   }
 
-  /// Returns each wait, with the track of its place and picture in a layout.
-  List<?> json(
-      Journal journal,
-      NavigableMap<Long, CardPlan> plans,
-      Box area,
-      boolean areNamed,
-      Pool<String> nodes,
-      PagePictures pictures) {
-    var places = new HashMap<Wait, Track>();
-    var byTime = new TreeMap<Long, Moment>();
-    moments.forEach(moment -> byTime.put(moment.millis, moment));
+  /// Returns the waiting messages in a layout, by the time from which they stand so.
+  NavigableMap<Long, List<ChipPicture>> chips(
+      Journal journal, NavigableMap<Long, CardPlan> plans, Box area, boolean areNamed) {
     // A message that waits while the cards change places gets a new place too.
-    for (var change : plans.keySet()) {
-      var earlier = byTime.floorEntry(change);
-      if (earlier != null) {
-        byTime.put(
-            change, new Moment(change, earlier.getValue().snapshot, earlier.getValue().open));
-      }
+    var times = new TreeSet<>(moments.keySet());
+    times.addAll(plans.keySet());
+    var chips = new TreeMap<Long, List<ChipPicture>>();
+    for (long millis : times) {
+      var moment = moments.floorEntry(millis);
+      var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
+      chips.put(
+          millis,
+          moment == null
+              ? List.of()
+              : ChipPicture.of(
+                  journal, moment.getValue().snapshot, plan, area, PagePictures.PALETTE, areNamed));
     }
-    for (var moment : byTime.values()) {
-      var plan = Objects.requireNonNull(plans.floorEntry(moment.millis)).getValue();
-      for (var chip :
-          ChipPicture.of(journal, moment.snapshot, plan, area, PagePictures.PALETTE, areNamed)) {
+    return chips;
+  }
+
+  /// Returns each wait, with the track of its place and picture among a layout's [#chips].
+  List<?> json(Map<Long, List<ChipPicture>> chips, Pool<String> nodes, PagePictures pictures) {
+    var places = new HashMap<Wait, Track>();
+    for (var shown : chips.entrySet()) {
+      for (var chip : shown.getValue()) {
+        var moment = Objects.requireNonNull(moments.floorEntry(shown.getKey())).getValue();
         places
             .computeIfAbsent(
-                Objects.requireNonNull(moment.open.get(chip.frame())), _ -> new Track())
+                Objects.requireNonNull(moment.open.get(chip.frames().getFirst())), _ -> new Track())
             .set(
-                moment.millis,
+                shown.getKey(),
                 PageJson.object()
-                    .put("x", Math.round(chip.center().x()))
-                    .put("y", Math.round(chip.center().y()))
+                    .put("x", Math.round(chip.box().center().x()))
+                    .put("y", Math.round(chip.box().center().y()))
                     .put("body", pictures.add(chip.body()))
                     .put("surroundings", pictures.add(chip.surroundings()))
                     .put("description", chip.description())
@@ -135,7 +142,7 @@ final class PageWaits {
                 PageJson.object()
                     .put("since", it.sinceMillis)
                     .put("until", it.untilMillis)
-                    .put("fate", it.fate)
+                    .put("isLost", it.isLost)
                     .put("from", nodes.indexOf(it.link.from()))
                     .put("to", nodes.indexOf(it.link.to()))
                     .putPOJO("places", places.getOrDefault(it, new Track()).json()))

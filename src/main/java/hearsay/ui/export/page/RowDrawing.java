@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/// Draws the rows of a page's cards and messages: entries, a printed state, or a cart's notes.
+/// Draws the rows of a page's cards: entries, a printed state, or a cart's notes.
 record RowDrawing(Markup svg, double em) {
   /// The least heights of a line of text, and of an entry with its label, in font sizes.
   static final double LINE = 1.2;
@@ -37,18 +37,19 @@ record RowDrawing(Markup svg, double em) {
         .toList();
   }
 
-  void drawState(CardContent content, Box box) {
+  void drawState(CardContent content, Box box, CardSlots slots) {
+    slots.put(null, box);
     if (content.has(Kind.PRINTED)) {
       var text = content.rows(Kind.PRINTED).getFirst().content();
       drawPrinted(
           content.letter(), StateExcerpt.of(text, content.differsAt(), EXCERPT).lines(), box);
     } else {
-      drawEntries(entries(content), content.has(Kind.BAR), box);
+      drawEntries(entries(content), content.has(Kind.BAR), box, slots);
     }
   }
 
   /// Fills a box with cells or a stacked bar. A cell without room has no label, or only its colour.
-  void drawEntries(List<Cell> cells, boolean isBar, Box box) {
+  private void drawEntries(List<Cell> cells, boolean isBar, Box box, CardSlots slots) {
     boolean isStacked = isBar && cells.size() > 1;
     double gap = isStacked ? 0.5 : Math.min(3, 0.08 * box.width() / cells.size());
     double total = Math.max(1, cells.stream().mapToDouble(Cell::updates).sum());
@@ -57,6 +58,9 @@ record RowDrawing(Markup svg, double em) {
     for (var cell : cells) {
       double step = (box.width() + gap) * (isStacked ? cell.updates() / total : 1.0 / cells.size());
       var place = new Box(x, box.y() + inset, Math.max(0.5, step - gap), box.height() - 2 * inset);
+      if (cell.replica() != null) {
+        slots.put(cell.replica(), place);
+      }
       svg.group(
           style(cell),
           cell.colour(),

@@ -2,6 +2,8 @@ package hearsay.ui.export.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntToLongFunction;
 import tools.jackson.databind.JsonNode;
 
 /// One thing that a page shows, over time: playback times, each followed by the value from then on.
@@ -23,6 +25,11 @@ final class Track {
     return items.isEmpty() ? 0 : (long) items.get(items.size() - 2);
   }
 
+  Optional<Object> at(long millis) {
+    int count = count(items.size(), index -> (long) items.get(index), millis);
+    return count == 0 ? Optional.empty() : Optional.of(items.get(2 * count - 1));
+  }
+
   /// Returns the value of a written track at a time, or a missing node before its first one.
   static JsonNode at(JsonNode track, long millis) {
     return track.path(2 * count(track, millis) - 1);
@@ -35,11 +42,15 @@ final class Track {
 
   /// Returns how many values a written track has had up to a time.
   private static int count(JsonNode track, long millis) {
+    return count(track.size(), index -> track.path(index).asLong(), millis);
+  }
+
+  private static int count(int size, IntToLongFunction times, long millis) {
     int low = 0;
-    int high = track.size() / 2;
+    int high = size / 2;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (track.path(2 * middle).asLong() <= millis) {
+      if (times.applyAsLong(2 * middle) <= millis) {
         low = middle + 1;
       } else {
         high = middle;

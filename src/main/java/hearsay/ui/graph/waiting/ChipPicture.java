@@ -6,19 +6,20 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A waiting message as the graph places and draws it, for an export.
 ///
+/// @param frames the message, and those behind it
 /// @param omitted the name and the content, if the picture has no room for that
 /// @param body draws the message itself, which moves when it is sent or delivered
 /// @param surroundings draws its tether and the count of the messages behind it
 public record ChipPicture(
-    FrameKey frame,
-    Point center,
+    List<FrameKey> frames,
+    Box box,
     String description,
     String omitted,
     Consumer<Surface> body,
@@ -49,8 +50,10 @@ public record ChipPicture(
 
   private static ChipPicture of(Chip chip, Palette palette) {
     return new ChipPicture(
-        chip.message().frame(),
-        chip.center(),
+        Stream.concat(Stream.of(chip), chip.behind().stream())
+            .map(it -> it.message().frame())
+            .toList(),
+        chip.box(),
         chip.description(),
         chip.omitted(),
         surface ->

@@ -4,6 +4,9 @@
 const NAMED_DISC = 36;
 const MAX_TAG = 22;
 
+const ROLL = { duration: 270, easing: 'ease-out' };
+const isMotionReduced = () => matchMedia('(prefers-reduced-motion)').matches;
+
 // What a node shows at a time; undefined if it does not exist then.
 function stateOf(node, time) {
   const card = scene.cards[valueAt(node.states, time)];
@@ -19,8 +22,14 @@ function keepInside(remark, left) {
   if (shift) remark.setAttribute('transform', `translate(${shift})`);
 }
 
+// A total that has changed rolls into its place.
+function roll(value, oldText) {
+  if (oldText && value && value.textContent !== oldText && !isMotionReduced())
+    value.animate({ translate: ['0 0.4em', '0 0'], opacity: [0, 1] }, ROLL);
+}
+
 // Entries that have changed since the time `since` are outlined.
-function showNode(node, time, since) {
+function showNode(node, time, since, isMoving) {
   const { faces, names } = scene.shapes[layout.shape],
     { card, box } = node,
     state = stateOf(node, time),
@@ -28,6 +37,7 @@ function showNode(node, time, since) {
     before = faces[valueAt(node.states, since)] ?? face,
     part = node.parts && valueAt(node.parts, time);
   if (!isNew(card, state, face, before, part)) return;
+  const oldValue = card.querySelector('.value')?.textContent;
   card.replaceChildren();
   card.setAttribute('class', state ? 'node ' + state.style : '');
   if (!state || !box) return;
@@ -36,6 +46,7 @@ function showNode(node, time, since) {
   card.innerHTML = markup(face) + markup(names[valueAt(node.titles, time)]);
   card.prepend(Object.assign(svg('title'), { textContent: state.spoken || state.title }));
   for (const remark of card.querySelectorAll('.tag')) keepInside(remark, box.x);
+  if (isMoving && layout.card !== 'dot') roll(card.querySelector('.value'), oldValue);
   if (before !== face) {
     const old = entriesIn(Object.assign(svg('g'), { innerHTML: markup(before) }));
     for (const entry of entriesIn(card))

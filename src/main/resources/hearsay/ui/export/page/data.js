@@ -10,6 +10,8 @@ const objectsOf = ({ fields, rows }) =>
 data.scenes.forEach((it, index) =>
   Object.assign(it, { index, messages: objectsOf(it.messages), arrows: objectsOf(it.arrows) }),
 );
+for (const it of data.scenes.flatMap(({ layouts, insides = [] }) => [...layouts, ...insides]))
+  Object.assign(it, { tokens: objectsOf(it.tokens), arrivals: objectsOf(it.arrivals) });
 const presses = data.scenes.flatMap(it =>
   it.presses.map(press => Object.assign(press, { scene: it })),
 );

@@ -1,6 +1,9 @@
 // Draws the graph of the current scene, in the layout that suits the shape of its room.
 const graph = byId('graph'),
-  [band, lines, calls, flying, cards] = [1, 2, 3, 4, 5].map(() => svg('g', graph));
+  [band, lines, calls, flying, cards, marks, landing] = Array.from({ length: 7 }, () =>
+    svg('g', graph),
+  );
+marks.classList.add('marks');
 let layout,
   nodes = [];
 
@@ -26,7 +29,7 @@ const isNarrow = ({ width }) => width < NARROW_ROOM;
 // Returns the highest of a phone's areas that the room's height does not make shrink.
 function chooseNarrowArea({ width, height }) {
   const areas = scene.layouts.filter(isNarrow);
-  return areas.find(it => it.height * Math.min(1, width / it.width) <= height) ?? areas.at(-1);
+  return areas.find(it => it.bottom * Math.min(1, width / it.width) <= height) ?? areas.at(-1);
 }
 
 // Returns the area whose shape suits the room. If it has to shrink, another wins that shows as much
@@ -34,7 +37,7 @@ function chooseNarrowArea({ width, height }) {
 function chooseArea({ width, height }) {
   if (isNarrow({ width })) return chooseNarrowArea({ width, height });
   const misfit = it => Math.abs(Math.log(((it.width / it.height) * height) / width));
-  const scale = it => Math.min(width / it.width, height / it.height);
+  const scale = it => Math.min(width / it.width, height / it.bottom);
   const font = it => scale(it) * Math.min(...it.plans.map(plan => plan.em));
   const detail = it => Math.min(...it.plans.map(detailOf));
   // A phone's low areas would only look coarse in a wide room.
@@ -57,7 +60,7 @@ function pictureSize(press) {
   if (graph.hasAttribute('hidden')) return Math.min(diagram.offsetWidth / 2, diagram.offsetHeight);
   const area = areaOf(press),
     { width, height } = graph.getBoundingClientRect();
-  return area.plans[0].em * Math.min(width / area.width, height / (area.height - (area.top ?? 0)));
+  return area.plans[0].em * Math.min(width / area.width, height / (area.bottom - (area.top ?? 0)));
 }
 
 function chooseLayout(time, press, isMoving) {
@@ -70,11 +73,12 @@ function chooseLayout(time, press, isMoving) {
   layout = { ...area, ...plan, area, plan };
   const hasMargin = !isNarrow(area) && area.plans.some(it => it.card !== 'dot'),
     margin = hasMargin ? 0.6 * Math.min(area.plans[0].em, MAX_TAG) : 0;
-  const [top, bottom] = area.band ? [area.top, area.height] : [-margin, area.height + margin];
+  const top = area.band ? area.top : -margin,
+    bottom = Math.max(area.bottom, area.height + (area.band ? 0 : margin));
   graph.setAttribute('viewBox', `0 ${top} ${area.width} ${bottom - top}`);
   graph.setAttribute('class', layout.card);
   // A named message can be longer than its link.
-  graph.append(area.band ? flying : cards);
+  marks.before(area.band ? flying : cards);
   cards.replaceChildren();
   nodes = scene.nodes.map((node, index) => ({
     ...node,
@@ -84,8 +88,7 @@ function chooseLayout(time, press, isMoving) {
   }));
   const isMoved =
     before?.area === area && JSON.stringify(before.boxes) !== JSON.stringify(plan.boxes);
-  if (isMoving && isMoved && !matchMedia('(prefers-reduced-motion)').matches)
-    slideFrom(before.boxes);
+  if (isMoving && isMoved && !isMotionReduced()) slideFrom(before.boxes);
 }
 
 function slideFrom(boxes) {
@@ -96,14 +99,16 @@ function slideFrom(boxes) {
       const { x, y } = boxes[layout.boxes.indexOf(box)] ?? box;
       card.animate({ translate: [`${x - box.x}px ${y - box.y}px`, '0 0'] }, timing);
     });
-  for (const layer of [lines, calls, flying]) layer.animate({ opacity: [0, 0, 1] }, timing);
+  for (const layer of [lines, calls, flying, marks, landing])
+    layer.animate({ opacity: [0, 0, 1] }, timing);
 }
 
 // A story shows only the messages of the current press, and none that move once it has come to
 // rest. They would also stand still while healed sides linger.
 function showGraph(time, press, isMoving) {
   chooseLayout(time, press, isMoving);
-  nodes.forEach(node => showNode(node, time, data.isStory ? press.from - 1 : time - HIGHLIGHT));
+  const since = data.isStory ? press.from - 1 : time - HIGHLIGHT;
+  nodes.forEach(node => showNode(node, time, since, isMoving));
   const links = valueAt(layout.links, time).picture,
     arrows = valueAt(scene.calls, time);
   if (isNew(lines, links)) lines.innerHTML = markup(links);
@@ -115,9 +120,13 @@ function showGraph(time, press, isMoving) {
     calls.replaceChildren();
     drawCalls(calls, arrows);
   }
+  const { picture } = marksAt(time);
+  if (isNew(marks, picture)) marks.innerHTML = picture === undefined ? '' : markup(picture);
   flying.replaceChildren();
+  landing.replaceChildren();
+  if (time < press.time) drawArrivals(landing, time);
   if ((!data.isStory || time < press.time) && !valueAt(scene.lingers, time))
-    drawMoving(flying, time, data.isStory ? press.from : -Infinity);
+    drawMoving(flying, landing, time, data.isStory ? press.from : -Infinity);
   drawWaiting(flying, time);
 }
 
@@ -134,5 +143,7 @@ function describeGraph(time) {
     .map(state => state.spoken || `${state.title}: ${briefly(state)}`);
   const waiting = [...flying.querySelectorAll('.waiting title')].map(title => title.textContent);
   const panels = layout.band ? valueAt(scene.panels, time).map(it => scene.panelTexts[it]) : [];
-  return sentences([say.graph, ...states, ...panels, ...waiting, valueAt(scene.links, time)]);
+  const landed = data.descriptions[marksAt(time).spoken],
+    links = valueAt(scene.links, time);
+  return sentences([say.graph, ...states, ...panels, landed, ...waiting, links]);
 }

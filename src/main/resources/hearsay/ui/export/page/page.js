@@ -145,7 +145,7 @@ function goTo(index, isPlayed = false) {
     !isPlayed ||
     target.index !== index ||
     (data.isStory && !target.hasSteps) ||
-    matchMedia('(prefers-reduced-motion: reduce)').matches
+    isMotionReduced()
   )
     jump(target.time);
   else playPress(target);

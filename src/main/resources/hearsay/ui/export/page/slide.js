@@ -14,6 +14,7 @@ function showLegend(time, stage, isMoving) {
   if (!isMoving) seen.clear();
   if (stage !== 'diagram') {
     valueAt(layout.links, time).faults.forEach(key => seen.add(key));
+    marksAt(time).signs?.forEach(key => seen.add(key));
     data.signs.forEach(
       ({ key, selector }) => selector && graph.querySelector(selector) && seen.add(key),
     );
@@ -29,14 +30,13 @@ function showLegend(time, stage, isMoving) {
           .filter(Boolean);
   const remarks = [...new Set(contents)];
   if (contents.length || stage === 'inside') seen.delete('waiting');
-  if (stage === 'inside') seen.delete('digest'); // it has its name instead of a sign
   if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
   byId('legend').replaceChildren(
     ...remarks.map(text => html('b', text)),
     ...data.signs.filter(({ key }) => seen.has(key)).map(({ key, style, d }) => {
       const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
       svg('path', sample, { class: style, d, 'stroke-width': 2 });
-      return html('span', sample, scene.texts[key] ?? say[key]);
+      return html('span', sample, say[key]);
     }),
   );
 }

@@ -17,6 +17,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.Session;
 import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.vote.Phone;
@@ -63,16 +64,16 @@ class PageExportTest {
             .isEqualTo(StatusFollower.at(journal, then.position()).headline().text());
         assertThat(reader.says("byId('note').textContent"))
             .isEqualTo(session.bookmarks().get(i).text());
-        assertThat(reader.says("flying.querySelectorAll('.frame:not(.lost)').length"))
+        assertThat(reader.says("graph.querySelectorAll('.old, .news, .token.moving').length"))
             .as("frames on their way at bookmark %d", i)
             .isEqualTo("" + onTheirWay(journal, then.position()).count());
-        assertThat(reader.says("flying.querySelectorAll('.frame:not(.lost, .old)').length"))
+        var landing = new LandingFinder().at(journal, then, then.atNanos(), false).moving();
+        assertThat(reader.says("graph.querySelectorAll('.news, .token.moving').length"))
             .as("ink at bookmark %d", i)
             .isEqualTo(
                 ""
                     + onTheirWay(journal, then.position())
-                        .map(then.flights()::get)
-                        .filter(flight -> flight != null && then.wouldChangeReceiver(flight))
+                        .filter(frame -> landing.stream().anyMatch(it -> it.frame().equals(frame)))
                         .count());
         assertThat(reader.says("graph.querySelectorAll('.harmed').length"))
             .as("losses at bookmark %d", i)
@@ -180,7 +181,8 @@ class PageExportTest {
     var page = page(new Session(journal, List.of(), Map.of(), 0), "pause");
     var seen =
         "(location.hash = %d.5, followAddress(), [nodes.some(it =>"
-            + " it.card.querySelector('.value').textContent > 0), flying.childElementCount])";
+            + " it.card.querySelector('.value').textContent > 0), flying.childElementCount +"
+            + " landing.childElementCount])";
 
     try (var reader = new Phone(browser.get(), profile, page.toUri())) {
       reader.awaitsLoaded("pause");

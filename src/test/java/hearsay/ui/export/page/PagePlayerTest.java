@@ -97,8 +97,8 @@ class PagePlayerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5, .waiting, '1,0', '1,1'", "7, .news, '2,0,0', '2,2,2'"})
-  void aMessageMovesBeforeItsReceiverChanges(int step, String message, String during, String after)
+  @CsvSource({"5, '1,0', '1,1'", "7, '2,0,0', '2,2,2'"})
+  void aMessageMovesBeforeItsReceiverChanges(int step, String during, String after)
       throws Exception {
     var values = "[...graph.querySelectorAll('.value')].map(it => it.textContent)";
     browser.prefer("no-preference", "light");
@@ -108,13 +108,13 @@ class PagePlayerTest {
     browser.await("[motion === null, %s]".formatted(values), "true," + after);
 
     var places = new HashSet<String>();
-    for (int early : List.of(400, 200)) {
+    for (int early : List.of(700, 600)) {
       browser.value(
           "jump(Math.min(...nodes.slice(1).map(it => it.states.find((time, at) => at %% 2 === 0 && stateOf(it, time).number > 0))) - %d)"
               .formatted(early));
       assertThat(browser.value(values)).isEqualTo(during);
       places.add(
-          browser.value("flying.querySelector('%s').getAttribute('transform')".formatted(message)));
+          browser.value("landing.querySelector('.token').lastChild.getAttribute('transform')"));
     }
     assertThat(places).hasSize(2);
   }
