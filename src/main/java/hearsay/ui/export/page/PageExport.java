@@ -229,6 +229,8 @@ public final class PageExport {
     for (var name : SCRIPTS) {
       script.append(resource(name + ".js"));
     }
+    var handout = PageHandout.of(JsonMapper.shared().readTree(page.toString()), calls);
+    pictures.pack(page);
     var json = page.toString();
     var parts =
         Map.of(
@@ -242,7 +244,7 @@ public final class PageExport {
                     + resource("inside.css")
                     + resource("reader.css")
                     + resource("handout.css"),
-            "handout", PageHandout.of(JsonMapper.shared().readTree(json), calls),
+            "handout", handout,
             // Words, names and states are untrusted and must not be able to close the script
             // element.
             "data", json.replace("</", "<\\/").replace("<!", "\\u003c!"),

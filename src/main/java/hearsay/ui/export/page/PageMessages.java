@@ -7,14 +7,17 @@ import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.model.Bends;
 import hearsay.ui.graph.model.CardPlan;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
-/// The messages that move by themselves on a page: their ends, timing and fate, and the period in
+/// The messages that move by themselves on a page: their ends, timing and fate, and the periods in
 /// which they land. Each is a dot, unless [PageLandings] gives it a token.
 final class PageMessages {
   /// If there are more messages than this, those that never land are omitted so that the page opens
@@ -31,10 +34,8 @@ final class PageMessages {
     long endTicks;
     long lostMillis = -1;
 
-    /// The period in which it is among the [Landings], on the page's clock from `sentMillis`.
-    long landsFrom;
-
-    long landsUntil;
+    /// The times at which it joins and leaves the [Landings], in turn, counted from `sentMillis`.
+    final List<Long> lands = new ArrayList<>();
 
     Flight(Link link, ClusterSnapshot now) {
       this.link = link;
@@ -51,15 +52,14 @@ final class PageMessages {
           .put("lostAt", lostMillis)
           .put("from", nodes.indexOf(link.from()))
           .put("to", nodes.indexOf(link.to()))
-          .put("landsFrom", landsFrom)
-          .put("landsUntil", landsUntil);
+          .putPOJO("lands", lands);
     }
   }
 
   private final Pool<String> nodes;
   private final PageClock time;
   private final Map<FrameKey, Flight> flights = new LinkedHashMap<>();
-  private List<Flight> landing = List.of();
+  private Set<FrameKey> landing = Set.of();
   private int count;
 
   PageMessages(Pool<String> nodes, PageClock time) {
@@ -93,16 +93,14 @@ final class PageMessages {
   }
 
   void sample(ClusterSnapshot shown, Landings landings) {
-    landing.forEach(it -> it.landsUntil = time.millis() - it.sentMillis);
-    landing =
-        landings.moving().stream()
-            .flatMap(it -> Stream.ofNullable(flights.get(it.frame())))
-            .toList();
-    for (var flight : landing) {
-      if (flight.landsUntil == 0) {
-        flight.landsFrom = time.millis() - flight.sentMillis;
+    var before = landing;
+    landing = new HashSet<>();
+    landings.moving().forEach(it -> landing.add(it.frame()));
+    for (var frame : Stream.concat(before.stream(), landing.stream()).toList()) {
+      var flight = flights.get(frame);
+      if (flight != null && before.contains(frame) != landing.contains(frame)) {
+        flight.lands.add(time.millis() - flight.sentMillis);
       }
-      flight.landsUntil = Integer.MAX_VALUE;
     }
     for (var moving : shown.flights().values()) {
       var flight = moving.isExternal() ? flights.get(moving.frame()) : null;
@@ -138,7 +136,7 @@ final class PageMessages {
         "messages",
         PageJson.table(
             flights.values().stream()
-                .filter(it -> flights.size() <= MAX_MESSAGES || it.landsUntil > 0)
+                .filter(it -> flights.size() <= MAX_MESSAGES || !it.lands.isEmpty())
                 .map(Flight::json)));
   }
 }

@@ -11,6 +11,7 @@ import hearsay.ui.model.gossip.ShownCurve;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -18,6 +19,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class PagePictures {
   /// Pictures have the light colours, which the [#styles] replace in dark mode.
   static final Palette PALETTE = Palette.of(false);
+
+  /// The value of an attribute that places a shape. `data.js` has the names too.
+  private static final Pattern PLACE =
+      Pattern.compile("(?<= (?:c?[xy][12]?|width|height|d)=')[^']*(?=')");
 
   private final Pool<String> elements = new Pool<>();
   private final Pool<List<Integer>> pictures = new Pool<>();
@@ -58,6 +63,20 @@ final class PagePictures {
     sprites.writeTo(page);
     page.putPOJO("descriptions", descriptions.values());
     page.putPOJO("elements", elements.values()).putPOJO("pictures", pictures.values());
+  }
+
+  /// Replaces the written elements with a shorter form, which `data.js` expands. Most differ only
+  /// in their places, so each becomes the index of a template and the values that this leaves out.
+  void pack(ObjectNode page) {
+    var templates = new Pool<String>();
+    var packed = page.putArray("elements");
+    for (var element : elements.values()) {
+      var values = PLACE.matcher(element).results().map(it -> "|" + it.group());
+      packed.add(
+          templates.indexOf(PLACE.matcher(element).replaceAll(""))
+              + values.collect(Collectors.joining()));
+    }
+    page.putPOJO("templates", templates.values());
   }
 
   /// Returns CSS that defines the window's colours as variables, and applies them to pictures.

@@ -47,6 +47,15 @@ function isNew(element, ...inputs) {
   return element.inputs !== before;
 }
 
+// An element is stored as the index of a template, and the places that this leaves out.
+data.elements = data.elements.map(packed => {
+  const [template, ...values] = packed.split('|');
+  return data.templates[template].replace(
+    / (c?[xy][12]?|width|height|d)=''/g,
+    (_, name) => ` ${name}='${values.shift()}'`,
+  );
+});
+
 // A picture is a list of SVG elements, whose texts are already escaped.
 const markup = picture => data.pictures[picture].map(index => data.elements[index]).join('');
 const drawPicture = (parent, { index, width, height }, attributes) =>

@@ -61,14 +61,14 @@ function movingAt(time, since) {
   const now = along(scene.clock, time),
     moving = [];
   for (const message of scene.messages) {
-    const { left, sent, took, lostAt, landsFrom, landsUntil } = message;
+    const { left, sent, took, lostAt } = message;
     if (left > time || moving.length >= MAX_MOVING) break;
     const isLost = lostAt >= 0 && time >= lostAt,
       isOver = isLost ? time >= lostAt + data.travel : took <= 0 || now >= sent + took;
     if (left < since || isOver) continue;
     const age = Math.max(0, now - sent),
       part = (isLost ? 1 : age / took) * (lostAt >= 0 ? 0.5 : 1);
-    const lands = left + landsFrom <= time && time < left + landsUntil;
+    const lands = message.lands.filter(age => left + age <= time).length % 2 === 1;
     moving.push({ ...message, isLost, part, lands });
   }
   return moving;

@@ -108,7 +108,7 @@ class PagePlayerTest {
     browser.await("[motion === null, %s]".formatted(values), "true," + after);
 
     var places = new HashSet<String>();
-    for (int early : List.of(700, 600)) {
+    for (int early : List.of(700, 400)) {
       browser.value(
           "jump(Math.min(...nodes.slice(1).map(it => it.states.find((time, at) => at %% 2 === 0 && stateOf(it, time).number > 0))) - %d)"
               .formatted(early));

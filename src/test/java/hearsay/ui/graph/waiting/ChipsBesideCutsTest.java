@@ -22,7 +22,7 @@ class ChipsBesideCutsTest {
   @ParameterizedTest
   @CsvSource({"3, true", "4, true", "4, false", "5, false"})
   void aMessageStaysOnItsLinkAndCoversNoCutMark(int nodes, boolean isInside) throws Exception {
-    var story = Story.parse("n1+1>m1; keep m1; cut n1-n3");
+    var story = Story.parse("nodes %d; n1+1>m1; keep m1; cut n1-n3".formatted(nodes));
     var journal =
         StoryRecorder.record(story, ClusterSettings.of(nodes).withRule(Rule.VERSIONED)).journal();
     var now = journal.latest();
