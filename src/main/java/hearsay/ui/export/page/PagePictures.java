@@ -20,9 +20,9 @@ final class PagePictures {
   /// Pictures have the light colours, which the [#styles] replace in dark mode.
   static final Palette PALETTE = Palette.of(false);
 
-  /// The value of an attribute that places a shape. `data.js` has the names too.
+  /// The value of an attribute that places or sizes a shape. `data.js` has the names too.
   private static final Pattern PLACE =
-      Pattern.compile("(?<= (?:c?[xy][12]?|width|height|d)=')[^']*(?=')");
+      Pattern.compile("(?<= (?:c?[xy][12]?|width|height|d|rx|font-size)=')[^']*(?=')");
 
   private final Pool<String> elements = new Pool<>();
   private final Pool<List<Integer>> pictures = new Pool<>();

@@ -51,7 +51,7 @@ function isNew(element, ...inputs) {
 data.elements = data.elements.map(packed => {
   const [template, ...values] = packed.split('|');
   return data.templates[template].replace(
-    / (c?[xy][12]?|width|height|d)=''/g,
+    / (c?[xy][12]?|width|height|d|rx|font-size)=''/g,
     (_, name) => ` ${name}='${values.shift()}'`,
   );
 });

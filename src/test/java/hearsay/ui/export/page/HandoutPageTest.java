@@ -210,7 +210,7 @@ class HandoutPageTest {
 
   @Test
   void aSceneRepeatsNoPicture() throws Exception {
-    read(browser.export("rule pn; nodes 2\nn1+1; n1>n2\nsay: One.\nn1>n2\nsay: Still."));
+    read(browser.export("rule pn; nodes 2\nn1+1; n1>n2; n1>n2\nsay: One.\nn1>n2\nsay: Still."));
 
     assertThat(texts("figure")).hasSize(1);
     assertThat(browser.shownText()).containsSubsequence("One.", "Still.");

@@ -63,7 +63,7 @@ class LandingPageTest {
   @Test
   void aDeliveredEntryIsComparedAtItsSlotBeforeTheCardChanges() throws Exception {
     browser.open(page, "#step=2");
-    browser.value("jump(layout.arrivals[0].since + 600)");
+    browser.value("jump(layout.arrivals.find(it => it.to === 1).since + 600)");
 
     assertThat(textsOf("landing")).containsSubsequence(">", "n1", "0", "n1", "2");
     assertThat(browser.texts(".value")).containsExactly("2", "0", "0");
