@@ -30,7 +30,6 @@ const html = (name, ...children) => {
   element.append(...children);
   return element;
 };
-const boxOf = (x, y, width, height) => ({ x, y, width, height });
 // Keeps a right-to-left text from changing the order of the text around it.
 const isolated = text => (/[\u0590-\u08ff]/.test(text) ? `\u2068${text}\u2069` : text);
 const filled = (text, ...parts) => text.replace(/\{(\d)\}/g, (_, place) => parts[place]);
