@@ -140,12 +140,7 @@ public final class NodeCore {
           onUnreachable(peer, Detail.of("peer.ended"), nowNanos);
         }
       }
-      case Event.IncomingEnded(var address) -> {
-        var peer = peers.find(address);
-        if (peer != null) {
-          replication.incomingEnded(peer);
-        }
-      }
+      case Event.IncomingEnded(var address) -> onIncomingEnded(address);
       case Event.LinkOpened opened -> {
         quorums.onLinkOpened(opened.peer());
         var peer = peers.find(opened.peer());
@@ -184,6 +179,13 @@ public final class NodeCore {
     var target = peer != null ? peer : unconfirmed.find(address);
     if (target != null) {
       peers.reached(target);
+    }
+  }
+
+  private void onIncomingEnded(PeerAddress address) {
+    var peer = peers.find(address);
+    if (peer != null) {
+      replication.incomingEnded(peer);
     }
   }
 

@@ -4,7 +4,6 @@ import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.VersionedCounter;
-import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
@@ -234,7 +233,7 @@ final class Traffic {
   private @Nullable Transit lost(JournalEvent.FrameLost lost, JournalEntry entry) {
     var transit = findOrCopy(lost.frame());
     if (transit != null) {
-      transit.lands |= transit.flight.waits() || lost.reason().equals(LossReason.DROPPED.detail());
+      transit.lands |= transit.flight.waits() || lost.reason().hasKey("dropped");
       var receiver = receivers.get(transit.to());
       transit.held = receiver == null ? transit.held : receiver.state;
       end(transit, entry, Outcome.LOST);

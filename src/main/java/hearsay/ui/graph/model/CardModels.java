@@ -137,15 +137,19 @@ public final class CardModels {
               snapshot.isPaused(),
               !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),
-              pending.exists()
-                  ? pending.lostApart(snapshot.operations().lineages(), node.name())
-                  : Unconfirmed.confirmedLoss(snapshot, node),
+              loss(snapshot, node, pending),
               mark,
               node.name().equals(uiState.selected()),
               uiState.isReadOnly(),
               highlights.of(node.name())));
     }
     return models;
+  }
+
+  private static Tally loss(ClusterSnapshot snapshot, NodeSnapshot node, PendingTie pending) {
+    return pending.exists()
+        ? pending.lostApart(snapshot.operations().lineages(), node.name())
+        : Unconfirmed.confirmedLoss(snapshot, node);
   }
 
   /// A custom rule refuses an update in its own words, which stay as they are.

@@ -54,7 +54,7 @@ class StatusRulesTest {
     var status = frame().text();
     assertThat(status.tone()).isEqualTo(Tone.GOOD);
     assertThat(status.text()).contains("3 + 1 = 4");
-    assertThat(status.detail()).contains("max(1, 3) = 3", "max(0, 1) = 1");
+    assertThat(status.detail()).contains("max(3, 1) = 3", "max(0, 1) = 1");
   }
 
   @Test
