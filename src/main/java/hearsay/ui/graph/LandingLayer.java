@@ -2,7 +2,6 @@ package hearsay.ui.graph;
 
 import hearsay.journal.description.Description;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
-import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;

@@ -147,8 +147,7 @@ final class CardDrawing {
     } else {
       double top = pad + header + 0.25 * em;
       var box = new Box(pad, top, width - 2 * pad, Math.max(0, height - pad / 2 - top));
-      slots.put(null, box);
-      new CartDrawing(svg, em).draw(state.content(), cart, box, isFull);
+      new CartDrawing(svg, em).draw(state.content(), cart, box, isFull, slots);
       if (!cart.clock().isEmpty()) {
         double room = width - 3 * pad - chip;
         svg.write(cart.clock(), "clock warning", width - pad, pad + header / 2, 0.95 * em, room);

@@ -15,7 +15,7 @@ record CartDrawing(Markup svg, double em) {
   /// The side of the square in which an item's picture is drawn.
   private static final double UNITS = 24;
 
-  void draw(CardContent content, CartContent cart, Box box, boolean isFull) {
+  void draw(CardContent content, CartContent cart, Box box, boolean isFull, CardSlots slots) {
     double gap = 0.3 * em;
     double height = Math.min(box.height(), (isFull ? 2.7 : 2.15) * em);
     double width = (box.width() + gap) / cart.slots().size() - gap;
@@ -31,11 +31,12 @@ record CartDrawing(Markup svg, double em) {
     int lines = (int) (below.height() / (RowDrawing.LINE * svg.smallest()));
     var rows = new RowDrawing(svg, em);
     if (lines > 0 && RowDrawing.hasState(content)) {
-      rows.drawState(content, below);
+      rows.drawState(content, below, slots);
     } else if (lines > 0) {
       var notes = content.notes(CardContent.MAX_NOTES);
       rows.drawNotes(isFull && notes.size() <= lines ? notes : content.notes(1), below);
     }
+    slots.put(null, box);
   }
 
   private void draw(Markup tile, CartContent.Slot slot, Box box) {

@@ -2,13 +2,13 @@ package hearsay.ui.export.page;
 
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.narration.Status;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.LabelledEvent;
-import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,12 +43,13 @@ final class PageCaptions {
 
   /// Returns the status after the entries so far.
   ///
-  /// @param isRead whether the class has had the time to read about the last deliveries
+  /// @param clusterNanos the time shown, which says what the class has had the time to read
   Status follow(
       ClusterSnapshot now,
       PagePress press,
+      Landings landings,
       Optional<LabelledEvent> event,
-      boolean isRead,
+      long clusterNanos,
       long millis) {
     var moment =
         new ShownMoment(
@@ -57,7 +58,7 @@ final class PageCaptions {
             List.copyOf(fresh),
             before == null,
             true,
-            isRead ? MUCH_LATER_NANOS : now.atNanos(),
+            clusterNanos,
             /* wallNanos= */ 0);
     before = now;
     if (fresh.stream().anyMatch(entry -> StepSize.STATE.stopsAt(entry.event()))) {
@@ -66,7 +67,7 @@ final class PageCaptions {
     fresh.clear();
     var audience =
         new Audience(/* isFree= */ false, press.concealed(), Optional.empty()).at(press.stage());
-    return follower.onFrame(moment, audience, ShownMessages.ALL, event);
+    return follower.onFrame(moment, audience, landings, event);
   }
 
   /// @param pressMillis when the press began. A caption is never backdated beyond it.

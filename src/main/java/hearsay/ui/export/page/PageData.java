@@ -316,8 +316,10 @@ final class PageData {
     isChanged |= !shownSides.joinedIn().equals(sides.joinedIn());
     sides = shownSides;
     time.sample(shown.atNanos());
-    var status =
-        captions.follow(shown, press, diagram.sample(shown, press, millis), isAtRest, millis);
+    long nanos = isAtRest ? PageCaptions.MUCH_LATER_NANOS : shown.atNanos();
+    var landed = landings.at(shown, press, nanos);
+    var event = diagram.sample(shown, press, millis);
+    var status = captions.follow(shown, press, landed, event, nanos, millis);
     if (press.words().isEmpty()) {
       captions.show(status, millis, pressMillis);
     }
@@ -330,13 +332,14 @@ final class PageData {
       states.sample(session.journal(), shown, badges, press.concealed(), marks, millis);
       isChanged = false;
     }
-    messages.sample(shown, landings.sample(shown, press, areCardsNew, millis));
+    landings.sample(new PageLandings.Moment(shown, landed, press), areCardsNew, millis);
+    messages.sample(shown, landed);
     waits.sample(shown, millis);
     boolean hasStatus = !press.concealed().contains(Concealed.STATUS);
     var merge = table.filter(_ -> hasStatus && !press.isInside());
     graph.sample(sides, hasStatus ? lag : Lag.NONE, merge, millis);
     if (press.isInside()) {
-      inside.sample(shown, press.concealed(), millis);
+      inside.sample(shown, landed, press.concealed(), millis);
     }
     rounds.sample(shown, millis);
   }

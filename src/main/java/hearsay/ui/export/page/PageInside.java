@@ -4,6 +4,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.discovery.Registrations;
 import hearsay.ui.graph.geometry.Box;
@@ -84,10 +85,12 @@ final class PageInside {
         OptionalLong.empty(), replayNanos.getOrDefault(node, NodePanels.Time.OVER));
   }
 
-  void sample(ClusterSnapshot now, Set<Concealed> concealed, long millis) {
+  void sample(ClusterSnapshot now, Landings landings, Set<Concealed> concealed, long millis) {
     var nodes = new HashMap<String, Panel>();
     opened(now).forEach(it -> nodes.put(it, nodePanels.of(journal, now, it, time(it), concealed)));
-    var panels = new Panels(bytes.at(journal, now, null, concealed), server.at(now, millis), nodes);
+    var panels =
+        new Panels(
+            bytes.at(journal, now, landings, null, concealed), server.at(now, millis), nodes);
     var last = moments.isEmpty() ? null : moments.lastEntry().getValue();
     if (last == null
         || !last.panels.equals(panels)

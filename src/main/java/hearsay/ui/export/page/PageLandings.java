@@ -11,6 +11,7 @@ import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.Motion;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,14 +69,19 @@ final class PageLandings {
     departures.add(new Departure(millis, flight, new Moment(now, Landings.NONE, press)));
   }
 
+  Landings at(ClusterSnapshot now, PagePress press, long clusterNanos) {
+    var tellsRoutine = press.isInside() && !press.concealed().contains(Concealed.TRAFFIC);
+    return finder.at(journal, now, clusterNanos, tellsRoutine);
+  }
+
   /// @param areCardsNew whether the cards may have changed, and with them the places of the marks
-  Landings sample(ClusterSnapshot now, PagePress press, boolean areCardsNew, long millis) {
-    var landings = finder.at(journal, now, now.atNanos(), press.isInside());
+  void sample(Moment moment, boolean areCardsNew, long millis) {
+    var landings = moment.landings;
     if (latest == null
         || !landings.equals(latest.landings)
-        || !press.equals(latest.press)
+        || !moment.press.equals(latest.press)
         || (areCardsNew && !landings.ended().isEmpty())) {
-      latest = new Moment(now, landings, press);
+      latest = moment;
       if (moments.size() <= MAX_MOMENTS) {
         moments.put(millis, latest);
       }
@@ -83,7 +89,6 @@ final class PageLandings {
           .filter(it -> it.delivery().isPresent())
           .forEach(it -> restMillis = Math.max(restMillis, arrivalMillis(it) + AFTERMATH_MILLIS));
     }
-    return landings;
   }
 
   /// Returns when the latest landing is over.

@@ -7,7 +7,6 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent.FrameSent;
 import hearsay.journal.landing.Landing;
-import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.flight.MessageContent;
@@ -27,7 +26,6 @@ public final class ShownBytes {
   /// What a panel is made from. The title changes with the language and the nodes' names.
   private record Source(JournalEntry sent, String title, boolean hasLength) {}
 
-  private final LandingFinder finder = new LandingFinder();
   private @Nullable Source source;
   private Panel panel = hint("");
 
@@ -35,13 +33,6 @@ public final class ShownBytes {
   private List<Object> searched = List.of();
 
   private Optional<JournalEntry> pickedSend = Optional.empty();
-
-  /// Finds the landings itself, for a caller that draws none.
-  public Panel at(
-      Journal journal, ClusterSnapshot now, @Nullable FrameKey picked, Set<Concealed> concealed) {
-    var landings = finder.at(journal, now, now.atNanos(), !concealed.contains(Concealed.TRAFFIC));
-    return at(journal, now, landings, picked, concealed);
-  }
 
   /// Returns the bytes of the message that is told or was told last, or a hint.
   ///

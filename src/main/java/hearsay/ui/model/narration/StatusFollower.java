@@ -21,7 +21,6 @@ import hearsay.ui.model.narration.claim.StatusInput;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.spread.CostText;
 import hearsay.ui.model.presentation.Concealed;
-import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
@@ -64,8 +63,8 @@ public final class StatusFollower {
   public static Status at(Journal journal, long position, Optional<LabelledEvent> event) {
     var now = journal.snapshotAt(position);
     var moment = new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, 0);
-    return new StatusFollower(() -> journal)
-        .onFrame(moment, Audience.VIEWER, ShownMessages.ALL, event);
+    var landings = new LandingFinder().at(journal, now, moment.clusterNanos(), false);
+    return new StatusFollower(() -> journal).onFrame(moment, Audience.VIEWER, landings, event);
   }
 
   /// The line under the headline.
@@ -92,20 +91,12 @@ public final class StatusFollower {
     return onFrame(showing, Audience.VIEWER);
   }
 
-  public Status onFrame(ShownMoment showing, Audience audience) {
-    return onFrame(showing, audience, ShownMessages.ALL, Optional.empty());
-  }
-
   /// Finds the landings itself, for a caller that draws none.
-  public Status onFrame(
-      ShownMoment showing,
-      Audience audience,
-      ShownMessages messages,
-      Optional<LabelledEvent> event) {
+  public Status onFrame(ShownMoment showing, Audience audience) {
     var tellsRoutine = audience.isInside() && !audience.hides(Concealed.TRAFFIC);
     var landings =
         finder.at(journal.get(), showing.snapshot(), showing.clusterNanos(), tellsRoutine);
-    return onFrame(showing, audience, landings, event);
+    return onFrame(showing, audience, landings, Optional.empty());
   }
 
   /// Returns the status to show, which is the previous instance if nothing has changed.

@@ -85,7 +85,9 @@ class BytesPanelTest {
       assertThat(received).hasSizeGreaterThan(1);
       var drawn = new ArrayList<String>();
       for (int i = 0; i < received.size(); i++) {
-        var panel = new ShownBytes().at(journal, journal.latest(), sent.get(i).frame(), Set.of());
+        var panel =
+            ShownBytesTest.at(
+                new ShownBytes(), journal, journal.latest(), sent.get(i).frame(), Set.of());
         drawn.add(drawn(panel, new Box(0, 0, 1_340, 130)));
         assertThat(received.get(i)).matches(drawn.getLast());
       }
@@ -139,7 +141,9 @@ class BytesPanelTest {
     story.happens(
         new JournalEvent.FrameSent(frame, new Link("n1", "n2"), message, bare(message).length));
     var journal = story.spread(1);
-    var shown = (BytesPanel) new ShownBytes().at(journal, journal.latest(), frame, Set.of());
+    var shown =
+        (BytesPanel)
+            ShownBytesTest.at(new ShownBytes(), journal, journal.latest(), frame, Set.of());
     return new BytesPanel(shown.title().replace(" (selected)", ""), shown.bytes());
   }
 

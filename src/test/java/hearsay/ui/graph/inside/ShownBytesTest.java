@@ -17,6 +17,8 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.landing.LandingFinder;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.story.Stories;
 import hearsay.ui.model.bytes.MessageBytes;
 import hearsay.ui.model.presentation.Concealed;
@@ -88,8 +90,8 @@ class ShownBytesTest {
     var shown = new ShownBytes();
     var name = BYTES.get("title", "PUSH", "n1", "n2");
 
-    var asking = shown.at(journal, journal.latest(), null, Set.of(Concealed.CONCLUSIONS));
-    var answered = shown.at(journal, journal.latest(), null, Set.of());
+    var asking = at(shown, journal, journal.latest(), null, Set.of(Concealed.CONCLUSIONS));
+    var answered = at(shown, journal, journal.latest(), null, Set.of());
 
     assertThat(((BytesPanel) asking).title()).isEqualTo(name);
     assertThat(((BytesPanel) asking).bytes()).isNotNull();
@@ -150,18 +152,29 @@ class ShownBytesTest {
     var following = new ShownBytes();
     var followed = new ArrayList<Panel>();
     for (long at = 0; at <= journal.end(); at++) {
-      followed.add(following.at(journal, journal.snapshotAt(at), null, Set.of()));
+      followed.add(at(following, journal, journal.snapshotAt(at), null, Set.of()));
     }
     for (int at = followed.size() - 1; at >= 0; at--) {
       var now = journal.snapshotAt(at);
       assertThat(followed.get(at))
-          .isEqualTo(following.at(journal, now, null, Set.of()))
-          .isEqualTo(new ShownBytes().at(journal, now, null, Set.of()));
+          .isEqualTo(at(following, journal, now, null, Set.of()))
+          .isEqualTo(at(new ShownBytes(), journal, now, null, Set.of()));
     }
   }
 
+  static Panel at(
+      ShownBytes shown,
+      Journal journal,
+      ClusterSnapshot now,
+      @Nullable FrameKey picked,
+      Set<Concealed> concealed) {
+    var tellsRoutine = !concealed.contains(Concealed.TRAFFIC);
+    var landings = new LandingFinder().at(journal, now, now.atNanos(), tellsRoutine);
+    return shown.at(journal, now, landings, picked, concealed);
+  }
+
   private static BytesPanel latest(Journal journal) {
-    return (BytesPanel) new ShownBytes().at(journal, journal.latest(), null, Set.of());
+    return (BytesPanel) at(new ShownBytes(), journal, journal.latest(), null, Set.of());
   }
 
   private String sender(FrameKey frame) {
@@ -178,7 +191,7 @@ class ShownBytesTest {
               ? new JournalEvent.FrameSent(it.frame(), it.link(), it.message(), 14)
               : entry.event());
     }
-    return (BytesPanel) new ShownBytes().at(journal, journal.latest(), picked, Set.of(concealed));
+    return (BytesPanel) at(new ShownBytes(), journal, journal.latest(), picked, Set.of(concealed));
   }
 
   private String title(@Nullable FrameKey picked) {
