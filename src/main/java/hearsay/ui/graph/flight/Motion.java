@@ -40,10 +40,9 @@ public final class Motion {
   private static final double AT_CARD = 0.6;
 
   private static final double DOCKED = 0.68;
-  private static final double DECIDED = 0.93;
 
-  /// Until when a message that is not taken stays docked.
-  private static final double REFUSED = 1.3;
+  /// When the message takes its slot or bounces off, so that both are seen before their result.
+  private static final double DECIDED = 0.9;
 
   /// The part of a hop for which a message takes room on its receiver's card.
   static final double DOCKED_SHARE = 1 - DOCKED;
@@ -174,16 +173,17 @@ public final class Motion {
     if (outcome == Outcome.HANDLED || token.landing().message().kind().isQuorum()) {
       keys.addAll(List.of(new Key(1, route.end(), 1), new Key(1.2, route.end(), 0)));
     } else {
-      keys.addAll(List.of(new Key(0.8, dock, 1), new Key(1, dock, 1)));
-      keys.addAll(outcome == Outcome.TAKEN ? List.of(new Key(1.3, dock, 0)) : bounce(dock, 1.1));
+      keys.addAll(List.of(new Key(DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
+      keys.addAll(
+          outcome == Outcome.TAKEN ? List.of(new Key(1, dock, 1), new Key(1.3, dock, 0)) : bounce());
     }
     return new Sprite(
         (surface, at) -> badges.paint(surface, token.content(), body.moved(at.x(), at.y())), keys);
   }
 
-  private List<Key> bounce(Point dock, double from) {
+  private List<Key> bounce() {
     var outside = travel.getLast().at();
-    return List.of(new Key(from, dock, 1), new Key(1.7, outside, 1), new Key(END, outside, 0));
+    return List.of(new Key(1, outside, 1), new Key(1.4, outside, 1), new Key(END, outside, 0));
   }
 
   /// Places each pair so that the receiver's number stands on its slot, if there is room.
@@ -222,7 +222,6 @@ public final class Motion {
     var place = new Point(pair.right() - tile.width() / 2, pair.center().y());
     var sign = token.hasSigns() ? comparison.sign() : "?";
     var isTie = token.hasSigns() && token.landing().outcome() == Outcome.TIED;
-    double until = isTaken(comparison) ? DECIDED : REFUSED;
     var center = pair.center();
     var plate =
         new Sprite(
@@ -232,21 +231,21 @@ public final class Motion {
             List.of(
                 new Key(DOCKED - 0.02, center, 0),
                 new Key(DOCKED, center, 1),
-                new Key(until, center, 1),
-                new Key(until + 0.02, center, 0)));
+                new Key(DECIDED, center, 1),
+                new Key(DECIDED + 0.02, center, 0)));
     var keys =
         new ArrayList<>(
             List.of(
                 new Key(DOCKED - 0.04, slot, 1),
                 new Key(DOCKED, place, 1),
-                new Key(until, place, 1)));
+                new Key(DECIDED, place, 1)));
     var below = new Point(slot.x(), stage.slots().floor(token.receiver()) + tile.height() / 2);
     keys.addAll(
         isTaken(comparison)
             ? List.of(
                 new Key(1, new Point(slot.x(), slot.y() + tile.height() / 2), 1),
                 new Key(1.4, below, 0))
-            : List.of(new Key(until + 0.15, slot, 0)));
+            : List.of(new Key(1, slot, 0)));
     return List.of(plate, new Sprite(tile(comparison.held(), false, tile), keys));
   }
 
@@ -275,7 +274,7 @@ public final class Motion {
             ? stage.inside(Box.around(under, place.width(), place.height())).center()
             : new Point(pair.x() + tile(index).width() / 2, pair.center().y());
     keys.addAll(List.of(new Key(DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
-    keys.addAll(isTaken(comparison) ? List.of(new Key(1, slot, 1)) : bounce(dock, REFUSED));
+    keys.addAll(isTaken(comparison) ? List.of(new Key(1, slot, 1)) : bounce());
     return new Sprite(tile(comparison.offered(), true, place), keys);
   }
 

@@ -72,13 +72,13 @@ class MotionTest {
   }
 
   @Test
-  void oldNewsBouncesOff() {
+  void oldNewsBouncesOffBeforeTheJournalRecordsItsArrival() {
     var late = story.click("n1", 2).send("n1", "n3");
     story.click("n1", 1).tell("n1", "n3");
     var token = token(late);
 
-    assertThat(figures(token, 1.1)).containsExactly("2", "<", "3");
-    assertThat(plan.box("n3").contains(place("2", token, 1.7))).isFalse();
+    assertThat(figures(token, COMPARING)).containsExactly("2", "<", "3");
+    assertThat(plan.box("n3").contains(place("2", token, Motion.OVERDUE))).isFalse();
   }
 
   @Test
