@@ -218,6 +218,16 @@ class LandingFinderTest {
   }
 
   @Test
+  void ofEqualQuestionsTheOneThatIsAnsweredFirstIsTold() {
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n2", 1).click("n3", 1);
+    var pull = new Message.Pull(new VersionedCounter(0, 0));
+    var first = story.send("n1", "n3", pull);
+    story.send("n1", "n2", pull);
+
+    assertThat(last(story.spread(1), true).isTold(first)).isTrue();
+  }
+
+  @Test
   void ofOneRoundTheQuestionToANodeWithNewsIsTold() throws Exception {
     var journal = Stories.record(Rule.VERSIONED, "n3+1>m1; drop m1 to n1; round at n1").journal();
 
