@@ -207,7 +207,8 @@ final class ChipPlan {
     return Stream.of(
             compact.showing(compact.content(), Math.max(least, room.em())),
             compact.showing(compact.content(), smaller),
-            compact.showing(brief, smaller))
+            compact.showing(brief, smaller),
+            compact.showing(brief, Math.rint(Math.max(least, SCALE * smaller))))
         .filter(chip -> room.area().contains(chip.box()))
         .filter(chip -> ChipLayout.isFree(chip.footprint(), taken))
         .findFirst()

@@ -49,6 +49,6 @@ class BufferPageTest {
     var file = directory.resolve("page.html");
     PageExport.write(session, "buffer", PageExport.Range.ALL, PageOptions.DEFAULT, file, _ -> {});
 
-    assertThat(Files.readString(file)).contains(">+10<\\/tspan> V=(1, 0, 0)");
+    assertThat(Files.readString(file)).contains("'#FFFFFF'>+10<", "'#FFFFFF'>V=(1, 0, 0)<");
   }
 }
