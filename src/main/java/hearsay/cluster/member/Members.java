@@ -195,7 +195,7 @@ public final class Members {
 
   /// Whether the others learn of this node from its own first message, and not from the cluster.
   public boolean speaksFirst(String node) {
-    return rule == Rule.VERSIONED
+    return !rule.type().hasHistory()
         && find(node).filter(it -> startups.isUnheard(it.address())).isPresent();
   }
 

@@ -5,6 +5,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.description.StateChange;
@@ -63,7 +64,12 @@ public final class Forecast {
       history = history.merge(PnOperations.carried(message));
     }
     operations.addAll(message.operations());
-    held = pair != null ? pair : held instanceof PnCounter ? history : held;
+    held =
+        switch (held) {
+          case PnCounter _ -> history;
+          case VersionedCounter _ -> pair == null ? held : pair;
+          case WholeState _ -> held;
+        };
     var replaced = pair == null ? Tally.ZERO : replaced(flight, now);
     return new Landing(flight, Outcome.TAKEN, met, replaced, null);
   }
@@ -82,13 +88,15 @@ public final class Forecast {
     var message = flight.message();
     if (receiver.isTraced() || now.environment().bug().affectsMerge()) {
       return false;
-    } else if (held instanceof VersionedCounter own) {
-      return !LostUpdates.isAbove(message, own);
-    } else if (!message.operations().isEmpty()) {
-      return message.operations().stream()
-          .allMatch(it -> operations.stream().anyMatch(it::isSameAs));
     }
-    return history.covers(PnOperations.carried(message));
+    return switch (held) {
+      case VersionedCounter own -> !LostUpdates.isAbove(message, own);
+      case PnCounter _, WholeState _ ->
+          message.operations().isEmpty()
+              ? history.covers(PnOperations.carried(message))
+              : message.operations().stream()
+                  .allMatch(it -> operations.stream().anyMatch(it::isSameAs));
+    };
   }
 
   /// The updates that the receiver's versioned counter has, and the message's lacks.

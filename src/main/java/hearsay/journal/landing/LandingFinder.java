@@ -1,7 +1,6 @@
 package hearsay.journal.landing;
 
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.description.Replicas;
@@ -196,9 +195,7 @@ public final class LandingFinder {
 
   /// Only a snapshot knows which updates a versioned counter had.
   private Tally replaced(Transit message, Journal journal) {
-    if (message.outcome != Outcome.TAKEN
-        || !(message.held instanceof VersionedCounter own)
-        || own.version().signum() == 0) {
+    if (message.outcome != Outcome.TAKEN || !Ties.canTie(message.held)) {
       return Tally.ZERO;
     }
     near = journal.snapshotAt(message.endPosition(), near);

@@ -3,7 +3,9 @@ package hearsay.journal.landing;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Handling;
+import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
@@ -11,6 +13,8 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.landing.Landing.Outcome;
+import java.util.Collection;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// Says in a few words what came of a landing that has no [SlotComparison].
@@ -54,25 +58,36 @@ public final class LandingWords {
   }
 
   private static String change(ReplicaState before, ReplicaState after) {
-    if (before instanceof CartState old && after instanceof CartState next) {
-      if (next.view().basis() instanceof Basis.Siblings(var siblings) && siblings.size() > 1) {
-        return TEXTS.get("siblings", siblings.size());
-      }
-      var items = Stream.concat(only(next, old, "+ "), only(old, next, "− ")).toList();
-      if (items.size() > MAX_ITEMS) {
-        return String.join(", ", items.subList(0, MAX_ITEMS)) + ", …";
-      }
-      return items.isEmpty() ? TEXTS.get("same.items") : String.join(", ", items);
-    }
-    return TEXTS.get(
-        "change",
-        Description.value(before, NumberText::of),
-        Description.value(after, NumberText::of));
+    return switch (after) {
+      case CartState next -> change(items(before), next);
+      case CounterState _ ->
+          TEXTS.get(
+              "change",
+              Description.value(before, NumberText::of),
+              Description.value(after, NumberText::of));
+    };
   }
 
-  private static Stream<String> only(CartState one, CartState other, String sign) {
-    return one.items().stream()
-        .filter(it -> !other.items().contains(it))
-        .map(it -> sign + CartNames.item(it));
+  private static Collection<Item> items(ReplicaState state) {
+    return switch (state) {
+      case CartState cart -> cart.items();
+      case CounterState _ -> List.of();
+    };
+  }
+
+  private static String change(Collection<Item> old, CartState next) {
+    if (next.view().basis() instanceof Basis.Siblings(var siblings) && siblings.size() > 1) {
+      return TEXTS.get("siblings", siblings.size());
+    }
+    var items =
+        Stream.concat(only(next.items(), old, "+ "), only(old, next.items(), "− ")).toList();
+    if (items.size() > MAX_ITEMS) {
+      return String.join(", ", items.subList(0, MAX_ITEMS)) + ", …";
+    }
+    return items.isEmpty() ? TEXTS.get("same.items") : String.join(", ", items);
+  }
+
+  private static Stream<String> only(Collection<Item> one, Collection<Item> other, String sign) {
+    return one.stream().filter(it -> !other.contains(it)).map(it -> sign + CartNames.item(it));
   }
 }

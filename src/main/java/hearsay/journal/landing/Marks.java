@@ -2,6 +2,8 @@ package hearsay.journal.landing;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
@@ -53,10 +55,14 @@ final class Marks {
   /// The entries that are news, or else all that the message has.
   private static List<Slot> slots(Transit ended) {
     var carried = PnOperations.carried(ended.message());
-    if (!(ended.held instanceof PnCounter own) || carried.isEmpty()) {
+    var entries =
+        switch (ended.held) {
+          case PnCounter own -> own.covers(carried) ? carried : carried.deltaSince(own);
+          case VersionedCounter _, WholeState _ -> PnCounter.empty();
+        };
+    if (entries.isEmpty()) {
       return List.of(new Slot(ended.to(), null));
     }
-    var entries = own.covers(carried) ? carried : carried.deltaSince(own);
     return IntStream.range(0, entries.size())
         .mapToObj(i -> new Slot(ended.to(), entries.actorAt(i)))
         .toList();

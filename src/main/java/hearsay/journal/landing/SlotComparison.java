@@ -3,6 +3,7 @@ package hearsay.journal.landing;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Entry;
 import hearsay.journal.description.NumberText;
@@ -14,6 +15,7 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Two numbers that a counter compares when a message lands, in the current language.
 ///
@@ -27,22 +29,32 @@ public record SlotComparison(Cell offered, Cell held, int order, boolean isDecre
   /// Returns the comparisons of a landing, in the order of their slots. If a message that moves by
   /// itself has news, its other entries are left out. Only the built-in counters compare numbers.
   public static List<SlotComparison> of(Landing landing, Replicas replicas) {
-    var pair = LostUpdates.carried(landing.message());
-    if (pair != null && landing.held() instanceof VersionedCounter own) {
-      return List.of(
-          new SlotComparison(
-              cell(pair), cell(own), pair.version().compareTo(own.version()), false));
-    }
+    return switch (landing.held()) {
+      case VersionedCounter own -> versions(LostUpdates.carried(landing.message()), own);
+      case PnCounter own ->
+          replicas.hasCorrectMerge() ? entries(landing, own, replicas) : List.of();
+      case WholeState _ -> List.of();
+    };
+  }
+
+  private static List<SlotComparison> versions(
+      @Nullable VersionedCounter offered, VersionedCounter own) {
+    return offered == null
+        ? List.of()
+        : List.of(
+            new SlotComparison(
+                cell(offered), cell(own), offered.version().compareTo(own.version()), false));
+  }
+
+  private static List<SlotComparison> entries(Landing landing, PnCounter own, Replicas replicas) {
     var all = new ArrayList<SlotComparison>();
-    if (landing.held() instanceof PnCounter own && replicas.hasCorrectMerge()) {
-      for (var entry : replicas.entries(PnOperations.carried(landing.message()))) {
-        var tally = own.tally(entry.actor());
-        if (entry.increments() > 0) {
-          all.add(of(entry, entry.increments(), tally.increments(), false));
-        }
-        if (entry.decrements() > 0) {
-          all.add(of(entry, entry.decrements(), tally.decrements(), true));
-        }
+    for (var entry : replicas.entries(PnOperations.carried(landing.message()))) {
+      var tally = own.tally(entry.actor());
+      if (entry.increments() > 0) {
+        all.add(of(entry, entry.increments(), tally.increments(), false));
+      }
+      if (entry.decrements() > 0) {
+        all.add(of(entry, entry.decrements(), tally.decrements(), true));
       }
     }
     var news = all.stream().filter(it -> it.order > 0).toList();

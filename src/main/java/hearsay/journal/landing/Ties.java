@@ -1,7 +1,6 @@
 package hearsay.journal.landing;
 
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.snapshot.LostUpdates;
 import java.util.HashMap;
 import java.util.List;
@@ -21,14 +20,19 @@ final class Ties {
   /// By the updates that are offered and those that are held.
   private final Map<List<Object>, Transit> shown = new HashMap<>();
 
+  /// Whether a state has updates, but no history that tells which.
+  static boolean canTie(ReplicaState state) {
+    return !state.rule().type().hasHistory() && state.hasUpdate();
+  }
+
   void holds(String node, ReplicaState state, @Nullable Object identity) {
-    if (state instanceof VersionedCounter own && own.version().signum() > 0 && identity != null) {
+    if (canTie(state) && identity != null) {
       updates.put(List.of(node, state), identity);
     }
   }
 
   @Nullable Object updatesOf(String node, @Nullable ReplicaState state) {
-    return state instanceof VersionedCounter ? updates.get(List.of(node, state)) : null;
+    return state != null && canTie(state) ? updates.get(List.of(node, state)) : null;
   }
 
   /// Whether the message is tied with `held`, a state of its receiver.

@@ -1,9 +1,11 @@
 package hearsay.journal.landing;
 
 import hearsay.engine.crdt.Handling;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.VersionedCounter;
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
@@ -260,7 +262,7 @@ final class Traffic {
     var receiver = receivers.get(node);
     if (receiver != null) {
       receiver.state = state;
-      if (state instanceof VersionedCounter) {
+      if (Ties.canTie(state)) {
         latest(receiver.landing).reversed().forEach(it -> ties.offer(it, state));
       }
       review(node, _ -> true);
@@ -297,14 +299,17 @@ final class Traffic {
 
   private boolean isNews(Transit transit, Receiver receiver) {
     var message = transit.message();
-    if (receiver.state instanceof VersionedCounter own) {
-      return LostUpdates.isAbove(message, own);
-    } else if (!message.operations().isEmpty()) {
+    if (!message.operations().isEmpty()) {
       return !receiver.operations.containsAll(message.operations());
     }
-    var carried = PnOperations.carried(message);
-    return receiver.isTraced
-        || (hasCorrectMerge ? !receiver.state.history().covers(carried) : !carried.isEmpty());
+    return switch (receiver.state) {
+      case VersionedCounter own -> LostUpdates.isAbove(message, own);
+      case PnCounter _, WholeState _ -> {
+        var carried = PnOperations.carried(message);
+        yield receiver.isTraced
+            || (hasCorrectMerge ? !receiver.state.history().covers(carried) : !carried.isEmpty());
+      }
+    };
   }
 
   /// Whether the receiver and the messages that land before this one have all that it brings.
@@ -314,9 +319,10 @@ final class Traffic {
       return false;
     }
     var ahead = latest(receiver.landing).stream().filter(it -> it.isAheadOf(transit)).toList();
+    var offered = LostUpdates.carried(message);
     if (ahead.isEmpty()) {
       return false;
-    } else if (LostUpdates.carried(message) instanceof VersionedCounter offered) {
+    } else if (offered != null) {
       return ahead.stream().anyMatch(it -> replaces(it, transit, offered));
     } else if (!message.operations().isEmpty()) {
       return message.operations().stream()

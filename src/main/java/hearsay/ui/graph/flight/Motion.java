@@ -175,7 +175,9 @@ public final class Motion {
     } else {
       keys.addAll(List.of(new Key(DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
       keys.addAll(
-          outcome == Outcome.TAKEN ? List.of(new Key(1, dock, 1), new Key(1.3, dock, 0)) : bounce());
+          outcome == Outcome.TAKEN
+              ? List.of(new Key(1, dock, 1), new Key(1.3, dock, 0))
+              : bounce());
     }
     return new Sprite(
         (surface, at) -> badges.paint(surface, token.content(), body.moved(at.x(), at.y())), keys);

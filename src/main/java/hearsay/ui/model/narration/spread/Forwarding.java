@@ -1,7 +1,6 @@
 package hearsay.ui.model.narration.spread;
 
 import hearsay.engine.crdt.ActorId;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -98,9 +97,10 @@ final class Forwarding {
   /// Whether the tree may mend itself: a graft is on its way, or an unserved node has yet to show
   /// that it has noticed a cut link or a crash.
   private boolean mayGraft() {
+    var hasTree = now.rule().isStateBasedCounter() && now.rule().type().hasHistory();
     return now.flights().values().stream()
             .anyMatch(it -> it.message() instanceof Message.Graft(var ids) && has(ids))
-        || (now.rule() == Rule.PN && unserved.stream().anyMatch(this::trustsLostPeer));
+        || (hasTree && unserved.stream().anyMatch(this::trustsLostPeer));
   }
 
   private boolean trustsLostPeer(String node) {
