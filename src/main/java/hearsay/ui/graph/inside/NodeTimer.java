@@ -20,6 +20,8 @@ public record NodeTimer(String text, double left, boolean isRunning) {
   /// The shortest interval that is counted down, in real time.
   private static final double MIN_COUNTED_NANOS = 1e9;
 
+  /// Returns the timer as a card shows it.
+  ///
   /// @param clusterNanos the time shown; empty to leave out how far the timer has run
   public static NodeTimer of(
       ClusterSnapshot now, NodeSnapshot node, boolean hasPeers, OptionalLong clusterNanos) {
