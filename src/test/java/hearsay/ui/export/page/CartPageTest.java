@@ -74,7 +74,7 @@ class CartPageTest {
       reader.says("jump(scene.end - %d)".formatted(STEP_MILLIS / 2));
 
       assertThat(reader.says(ITEMS)).isEmpty();
-      assertThat(reader.says("flying.textContent")).contains(CartNames.item(Item.EGGS), basis);
+      assertThat(reader.says("landing.textContent")).contains(CartNames.item(Item.EGGS), basis);
       assertThat(reader.says("diagram.textContent"))
           .contains(CartText.clockName(10_000), "−" + CartNames.item(Item.MILK));
     }

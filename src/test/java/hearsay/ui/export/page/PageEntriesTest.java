@@ -42,7 +42,7 @@ class PageEntriesTest {
       page.awaitsLoaded("merge");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 0 n2 2 n3 0");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".unused"))).isEqualTo("n3 0");
-      assertThat(page.says(TEXTS.formatted("flying", ".entry"))).isEqualTo("n1 3−1");
+      assertThat(page.says(TEXTS.formatted("landing", ".token"))).isEqualTo("n1 3 n1 − 1");
 
       page.says("jump(scene.end)");
       assertThat(page.says("byId('caption').textContent")).contains("max(0, 3) = 3");
