@@ -76,7 +76,8 @@ final class Marks {
       remove(_ -> true);
     } else if (event instanceof JournalEvent.OperationsApplied update && update.note() != null) {
       remove(it -> it.to().equals(update.node())); // nor has a trace, which has no clicks either
-    } else if (Traffic.stopped(event) instanceof String node) {
+    } else if (event instanceof JournalEvent.NodeEvent stop && Traffic.isStop(stop)) {
+      var node = stop.node();
       remove(it -> it.to().equals(node));
       if (event instanceof JournalEvent.NodeRemoved) {
         remove(it -> it.from().equals(node));

@@ -105,19 +105,17 @@ final class Traffic {
       receivers.put(start.node(), new Receiver(start.state(), start.address() == null));
     } else if (event instanceof JournalEvent.ClusterStarted start) {
       hasCorrectMerge = start.bug() == null || !start.bug().affectsMerge();
-    } else if (stopped(event) instanceof String node) {
-      receivers.remove(node);
+    } else if (event instanceof JournalEvent.NodeEvent it && isStop(it)) {
+      receivers.remove(it.node());
     }
     return null;
   }
 
-  /// Returns the node that has crashed, failed or been removed, if any.
-  static @Nullable String stopped(JournalEvent event) {
-    var isStop =
-        event instanceof JournalEvent.NodeCrashed
-            || event instanceof JournalEvent.NodeFailed
-            || event instanceof JournalEvent.NodeRemoved;
-    return isStop ? ((JournalEvent.NodeEvent) event).node() : null;
+  /// Whether the node has crashed, failed or been removed.
+  static boolean isStop(JournalEvent.NodeEvent event) {
+    return event instanceof JournalEvent.NodeCrashed
+        || event instanceof JournalEvent.NodeFailed
+        || event instanceof JournalEvent.NodeRemoved;
   }
 
   /// Returns the messages in flight that land.

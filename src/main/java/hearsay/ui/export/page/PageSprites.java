@@ -33,7 +33,7 @@ final class PageSprites {
   }
 
   /// Leaves out the keys that have no effect between two times.
-  private static List<Long> path(List<Sprite.Key> keys, double from, double until) {
+  private static List<Long> path(List<Sprite.Keyframe> keys, double from, double until) {
     int first = (int) keys.stream().skip(1).filter(it -> it.time() <= from).count();
     int last = (int) keys.stream().filter(it -> it.time() < until).count();
     return keys.subList(first, Math.min(keys.size(), last + 1)).stream()

@@ -4,7 +4,7 @@ import hearsay.journal.description.Description.Cell;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.SlotComparison;
 import hearsay.ui.draw.Surface;
-import hearsay.ui.graph.flight.Sprite.Key;
+import hearsay.ui.graph.flight.Sprite.Keyframe;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
@@ -56,7 +56,7 @@ public final class Motion {
   private final BadgePainter badges;
   private final Route route;
   private final Box body;
-  private final List<Key> travel;
+  private final List<Keyframe> travel;
 
   /// @param waitedAt where the message has waited on its link, or null if it comes from its sender
   Motion(Token token, LandingStage stage, Route route, @Nullable Point waitedAt) {
@@ -69,7 +69,7 @@ public final class Motion {
   }
 
   /// The way of the message's centre up to [#AT_CARD].
-  private List<Key> travel(@Nullable Point waitedAt) {
+  private List<Keyframe> travel(@Nullable Point waitedAt) {
     double inset =
         Math.min(0.4, Math.min(body.width(), body.height()) / Math.max(1, route.length()));
     double last = 1 - inset;
@@ -79,12 +79,14 @@ public final class Motion {
     double begin = waitedAt == null ? 0 : WAITED;
     double lift = start.distance(way.start());
     double onLink = begin + Math.min(LIFTED, (AT_CARD - begin) * lift / (lift + way.length() + 1));
-    var keys = new ArrayList<>(List.of(new Key(begin, start, 1), new Key(onLink, way.start(), 1)));
+    var keys =
+        new ArrayList<>(
+            List.of(new Keyframe(begin, start, 1), new Keyframe(onLink, way.start(), 1)));
     double passed = 0;
     for (var leg : way.legs()) {
       passed += leg.length();
       double part = way.length() == 0 ? 1 : passed / way.length();
-      keys.add(new Key(onLink + (AT_CARD - onLink) * part, leg.end(), 1));
+      keys.add(new Keyframe(onLink + (AT_CARD - onLink) * part, leg.end(), 1));
     }
     return keys;
   }
@@ -133,16 +135,16 @@ public final class Motion {
   }
 
   /// The title and the arrowhead appear as the message leaves its sender, and go as it docks.
-  private List<Key> onLink() {
+  private List<Keyframe> onLink() {
     var keys = new ArrayList<>(travel);
     keys.set(
         0,
-        new Key(
+        new Keyframe(
             travel.getFirst().time(),
             travel.getFirst().at(),
             travel.getFirst().time() > 0 ? 1 : 0));
     var isAlone = token.content().cells().isEmpty();
-    keys.add(isAlone ? new Key(1, route.end(), 1) : new Key(DOCKED, route.end(), 0));
+    keys.add(isAlone ? new Keyframe(1, route.end(), 1) : new Keyframe(DOCKED, route.end(), 0));
     return keys;
   }
 
@@ -171,21 +173,22 @@ public final class Motion {
             .center();
     var outcome = token.landing().outcome();
     if (outcome == Outcome.HANDLED || token.landing().message().kind().isQuorum()) {
-      keys.addAll(List.of(new Key(1, route.end(), 1), new Key(1.2, route.end(), 0)));
+      keys.addAll(List.of(new Keyframe(1, route.end(), 1), new Keyframe(1.2, route.end(), 0)));
     } else {
-      keys.addAll(List.of(new Key(DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
+      keys.addAll(List.of(new Keyframe(DOCKED, dock, 1), new Keyframe(DECIDED, dock, 1)));
       keys.addAll(
           outcome == Outcome.TAKEN
-              ? List.of(new Key(1, dock, 1), new Key(1.3, dock, 0))
+              ? List.of(new Keyframe(1, dock, 1), new Keyframe(1.3, dock, 0))
               : bounce());
     }
     return new Sprite(
         (surface, at) -> badges.paint(surface, token.content(), body.moved(at.x(), at.y())), keys);
   }
 
-  private List<Key> bounce() {
+  private List<Keyframe> bounce() {
     var outside = travel.getLast().at();
-    return List.of(new Key(1, outside, 1), new Key(1.4, outside, 1), new Key(END, outside, 0));
+    return List.of(
+        new Keyframe(1, outside, 1), new Keyframe(1.4, outside, 1), new Keyframe(END, outside, 0));
   }
 
   /// Places each pair so that the receiver's number stands on its slot, if there is room.
@@ -231,23 +234,23 @@ public final class Motion {
                 badges.paintPlate(
                     surface, sign, isTie, Box.around(at, pair.width(), pair.height())),
             List.of(
-                new Key(DOCKED - 0.02, center, 0),
-                new Key(DOCKED, center, 1),
-                new Key(DECIDED, center, 1),
-                new Key(DECIDED + 0.02, center, 0)));
+                new Keyframe(DOCKED - 0.02, center, 0),
+                new Keyframe(DOCKED, center, 1),
+                new Keyframe(DECIDED, center, 1),
+                new Keyframe(DECIDED + 0.02, center, 0)));
     var keys =
         new ArrayList<>(
             List.of(
-                new Key(DOCKED - 0.04, slot, 1),
-                new Key(DOCKED, place, 1),
-                new Key(DECIDED, place, 1)));
+                new Keyframe(DOCKED - 0.04, slot, 1),
+                new Keyframe(DOCKED, place, 1),
+                new Keyframe(DECIDED, place, 1)));
     var below = new Point(slot.x(), stage.slots().floor(token.receiver()) + tile.height() / 2);
     keys.addAll(
         isTaken(comparison)
             ? List.of(
-                new Key(1, new Point(slot.x(), slot.y() + tile.height() / 2), 1),
-                new Key(1.4, below, 0))
-            : List.of(new Key(1, slot, 0)));
+                new Keyframe(1, new Point(slot.x(), slot.y() + tile.height() / 2), 1),
+                new Keyframe(1.4, below, 0))
+            : List.of(new Keyframe(1, slot, 0)));
     return List.of(plate, new Sprite(tile(comparison.held(), false, tile), keys));
   }
 
@@ -259,14 +262,14 @@ public final class Motion {
   private Sprite entry(int index, Box place, @Nullable Box pair) {
     var comparison = token.comparisons().get(index);
     var offset = place.center();
-    var keys = new ArrayList<Key>();
+    var keys = new ArrayList<Keyframe>();
     travel.forEach(
         it ->
             keys.add(
-                new Key(
+                new Keyframe(
                     it.time(), new Point(it.at().x() + offset.x(), it.at().y() + offset.y()), 1)));
     if (keys.getFirst().time() == 0) {
-      keys.set(0, new Key(0, slot(token.sender(), index).center(), 1));
+      keys.set(0, new Keyframe(0, slot(token.sender(), index).center(), 1));
     }
     var own = slot(token.receiver(), index);
     var slot = own.center();
@@ -275,8 +278,8 @@ public final class Motion {
         pair == null
             ? stage.inside(Box.around(under, place.width(), place.height())).center()
             : new Point(pair.x() + tile(index).width() / 2, pair.center().y());
-    keys.addAll(List.of(new Key(DOCKED, dock, 1), new Key(DECIDED, dock, 1)));
-    keys.addAll(isTaken(comparison) ? List.of(new Key(1, slot, 1)) : bounce());
+    keys.addAll(List.of(new Keyframe(DOCKED, dock, 1), new Keyframe(DECIDED, dock, 1)));
+    keys.addAll(isTaken(comparison) ? List.of(new Keyframe(1, slot, 1)) : bounce());
     return new Sprite(tile(comparison.offered(), true, place), keys);
   }
 
@@ -297,8 +300,8 @@ public final class Motion {
     return new Sprite(
         (surface, at) -> badges.paintLoss(surface, token.replaced(), at),
         List.of(
-            new Key(1, from, 1),
-            new Key(1.7, to, 1),
-            new Key(END, new Point(to.x(), to.y() + body.height() / 2), 0)));
+            new Keyframe(1, from, 1),
+            new Keyframe(1.7, to, 1),
+            new Keyframe(END, new Point(to.x(), to.y() + body.height() / 2), 0)));
   }
 }

@@ -11,22 +11,24 @@ import java.util.function.BiConsumer;
 ///
 /// @param figure draws itself around a point
 /// @param keys in the order of their times
-public record Sprite(BiConsumer<Surface, Point> figure, List<Key> keys) {
+public record Sprite(BiConsumer<Surface, Point> figure, List<Keyframe> keys) {
+  /// A place and an opacity, between which a sprite moves and fades linearly.
+  ///
   /// @param time on the scale of a [Motion]
-  public record Key(double time, Point at, double opacity) {}
+  public record Keyframe(double time, Point at, double opacity) {}
 
   public Sprite {
     keys = List.copyOf(keys);
   }
 
-  static Optional<Key> at(List<Key> keys, double time) {
+  static Optional<Keyframe> at(List<Keyframe> keys, double time) {
     for (int i = 1; i < keys.size(); i++) {
       var from = keys.get(i - 1);
       var to = keys.get(i);
       if (from.time <= time && time < to.time) {
         double part = (time - from.time) / (to.time - from.time);
         return Optional.of(
-            new Key(
+            new Keyframe(
                 time,
                 from.at.toward(to.at, part),
                 from.opacity + part * (to.opacity - from.opacity)));

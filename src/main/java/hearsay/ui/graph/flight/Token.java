@@ -38,6 +38,8 @@ public record Token(
   /// The most entries that a badge lists between small cards, where links are short.
   private static final int MAX_SMALL_CELLS = 3;
 
+  /// Returns how a landing looks between cards of one size.
+  ///
   /// @param isNamed whether the message shows its type, as on the *Inside* stage
   public static Token of(
       Landing landing,
