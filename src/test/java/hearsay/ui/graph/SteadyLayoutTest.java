@@ -31,6 +31,7 @@ import org.testfx.framework.junit5.ApplicationExtension;
 class SteadyLayoutTest {
   private static final String CARDS = ".card";
   private static final String MESSAGES = ".waiting-message";
+  private static final double ARROWHEAD = 10;
 
   @ParameterizedTest
   @CsvSource({"5, PN, false", "5, PN, true", "2, OR_SET, true", "3, VERSIONED, false"})
@@ -63,11 +64,18 @@ class SteadyLayoutTest {
         for (var moment : List.of(received, split, received, sent)) {
           assertThat(boxes(graph, moment, CARDS)).isEqualTo(cards);
           var shown = boxes(graph, moment, MESSAGES);
-          shown.forEach(
-              (id, box) ->
-                  assertThat(box.center().distance(messages.get(id).center())).isLessThan(1));
           var reopened = onFx(() -> graph(model, stage, isProjector));
           assertThat(boxes(reopened, moment, MESSAGES)).isEqualTo(shown);
+          var cuts = onFx(() -> List.copyOf(reopened.links().marks().values()));
+          shown.forEach(
+              (id, box) -> {
+                var first = messages.get(id);
+                // Only a message that would touch the mark of a cut makes way.
+                if (first.grown(ARROWHEAD).overlapArea(cuts) == 0) {
+                  assertThat(box.center().distance(first.center())).isLessThan(1);
+                }
+                assertThat(box.overlapArea(cuts)).isZero();
+              });
         }
       }
     } finally {

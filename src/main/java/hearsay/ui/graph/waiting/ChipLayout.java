@@ -8,16 +8,19 @@ import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.geometry.Segment;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The places of waiting messages. A message takes a free place behind the older ones on its link
 /// when it begins to wait, and keeps it. Replaying the [WaitHistory] therefore always gives the
-/// same places, whatever states the messages carry. Only a cut moves a message, off its mark.
+/// same places, whatever states the messages carry. A cut moves only those that cover its mark.
 final class ChipLayout {
   /// The distance between the places that are tried, in em.
   private static final double STEP_EMS = 0.25;
@@ -33,12 +36,12 @@ final class ChipLayout {
   private static final double NAMED_REACH = 0.3;
 
   /// @param footprint the bounds of the compact message and its arrowhead
-  private record Place(Point center, Box footprint) {}
+  private record Place(Point center, Box size, Box footprint) {}
 
   private final ChipPlan.Room room;
   private final double em;
 
-  /// The cards, their badges and the marks of cuts.
+  /// The cards and their badges.
   private final List<Box> obstacles;
 
   private final Box usual;
@@ -61,6 +64,7 @@ final class ChipLayout {
       List<WaitHistory.Change> history,
       ChipPlan.Room room,
       List<Box> obstacles,
+      Set<Box> cutMarks,
       Box usual,
       Replicas replicas) {
     var layout = new ChipLayout(room, obstacles, usual, replicas);
@@ -72,9 +76,29 @@ final class ChipLayout {
         layout.places.remove(id);
       }
     }
+    for (var id : List.copyOf(layout.places.keySet())) {
+      layout.uncover(cutMarks, id);
+    }
     var centers = new LinkedHashMap<Chip.Id, Point>();
     layout.places.forEach((id, place) -> centers.put(id, place.center()));
     return centers;
+  }
+
+  /// Moves a message that covers a mark, and those that share its place, to the nearest free one.
+  private void uncover(Set<Box> marks, Chip.Id id) {
+    var old = Objects.requireNonNull(places.get(id));
+    if (isFree(old.footprint(), marks)) {
+      return;
+    }
+    var link = room.route(id.link()).orElseThrow();
+    var taken = new ArrayList<>(marks);
+    places.values().stream().filter(it -> !it.equals(old)).forEach(it -> taken.add(it.footprint()));
+    clearOfCards(link, old.size()).stream()
+        .map(center -> at(center, old.size(), link))
+        .filter(place -> isFree(place.footprint(), taken))
+        .min(Comparator.comparingDouble(place -> place.center().distance(old.center())))
+        .or(() -> beside(link, old.size(), taken))
+        .ifPresent(next -> places.replaceAll((_, place) -> place.equals(old) ? next : place));
   }
 
   private Place place(WaitHistory.Change start, Route link) {
@@ -101,7 +125,7 @@ final class ChipLayout {
   }
 
   private Place at(Point center, Box size, Route link) {
-    return new Place(center, ChipPainter.footprint(size, center, link, em));
+    return new Place(center, size, ChipPainter.footprint(size, center, link, em));
   }
 
   /// The centres on the link at which a message covers no card, starting at the receiver.

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -128,17 +129,13 @@ final class ChipPlan {
     if (history.isEmpty()) {
       return List.of();
     }
-    var obstacles = new ArrayList<>(room.cards().boxes().values());
-    obstacles.addAll(room.cards().badges());
-    obstacles.addAll(LinkFrames.cutMarks(snapshot, room.cards()));
-    var chips = placed(snapshot, history, room, obstacles);
+    var cutMarks = LinkFrames.cutMarks(snapshot, room.cards());
+    var chips = placed(snapshot, history, room, cutMarks);
     if (!room.areNamed() || (areApart(chips) && chips.stream().allMatch(ChipPlan::isOnLink))) {
       return chips;
     }
-    chips = placed(snapshot, history, room.scaled(true, CROWDED_SCALE), obstacles);
-    return areApart(chips)
-        ? chips
-        : placed(snapshot, history, room.scaled(false, SCALE), obstacles);
+    chips = placed(snapshot, history, room.scaled(true, CROWDED_SCALE), cutMarks);
+    return areApart(chips) ? chips : placed(snapshot, history, room.scaled(false, SCALE), cutMarks);
   }
 
   private static boolean isOnLink(Chip chip) {
@@ -152,7 +149,9 @@ final class ChipPlan {
   }
 
   private static List<Chip> placed(
-      ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room, List<Box> obstacles) {
+      ClusterSnapshot snapshot, List<WaitHistory.Change> history, Room room, Set<Box> cutMarks) {
+    var obstacles = new ArrayList<>(room.cards().boxes().values());
+    obstacles.addAll(room.cards().badges());
     var ems = snapshot.rule().type().isCounter() ? COUNTER_EMS : CART_EMS;
     var em = Math.max(room.em(), room.entriesEm());
     var usual = new Box(0, 0, ems.width() * em, ems.height() * em);
@@ -160,7 +159,7 @@ final class ChipPlan {
     snapshot.waiting().forEach(message -> waiting.put(Chip.Id.of(message), message));
     var replicas = Replicas.of(snapshot);
     var stacks = new LinkedHashMap<Point, Chip>();
-    ChipLayout.centers(history, room, obstacles, usual, replicas)
+    ChipLayout.centers(history, room, obstacles, cutMarks, usual, replicas)
         .forEach(
             (id, center) -> {
               var message = waiting.get(id);
@@ -168,6 +167,7 @@ final class ChipPlan {
                 stacks.merge(center, compact(message, center, replicas, room), Chip::before);
               }
             });
+    obstacles.addAll(cutMarks);
     var chips = new ArrayList<>(stacks.values());
     for (var i = 0; i < chips.size() && waiting.size() <= MAX_WITH_CONTENT; i++) {
       var chip = chips.remove(i);
