@@ -31,6 +31,13 @@ public record PendingTie(OperationSet updates) {
             .reduce(OperationSet.EMPTY, OperationSet::union));
   }
 
+  /// Whether messages have begun or ended a pending tie, which they can without changing any node.
+  @SuppressWarnings("ReferenceEquality") // snapshots share unchanged parts; equals is too slow
+  public static boolean differs(ClusterSnapshot before, ClusterSnapshot after) {
+    return before.operations().lineages() != after.operations().lineages()
+        && !of(before).equals(of(after));
+  }
+
   public boolean exists() {
     return !updates.isEmpty();
   }

@@ -5,6 +5,7 @@ import hearsay.journal.file.Session;
 import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.EventText;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
@@ -296,17 +297,23 @@ public final class GraphView extends Region {
     if (isStale
         || isCounting
         || areCardsDue
-        || before.operations().broadcasts() != next.operations().broadcasts()
         || highlights != Highlights.NONE
-        || before.nodes() != next.nodes()
-        || before.rounds().uselessRounds() != next.rounds().uselessRounds()
-        || before.rounds().isOpen() != next.rounds().isOpen()
-        || before.requests() != next.requests()) {
+        || cardsDiffer(before, next)) {
       refresh();
     } else if (before.position() != next.position()) {
       showLegend();
     }
     paintMessages();
+  }
+
+  @SuppressWarnings("ReferenceEquality") // as in show
+  private static boolean cardsDiffer(ClusterSnapshot before, ClusterSnapshot next) {
+    return before.operations().broadcasts() != next.operations().broadcasts()
+        || before.nodes() != next.nodes()
+        || before.rounds().uselessRounds() != next.rounds().uselessRounds()
+        || before.rounds().isOpen() != next.rounds().isOpen()
+        || before.requests() != next.requests()
+        || PendingTie.differs(before, next);
   }
 
   /// Selects a node that has just begun to wait for its peers, so that the dock opens it.

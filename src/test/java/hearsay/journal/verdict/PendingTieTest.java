@@ -41,6 +41,17 @@ class PendingTieTest {
   }
 
   @Test
+  void viewsLearnOfTheMessageThatDecidesATieAlthoughItChangesNoNode() {
+    heal(1);
+    var healed = story.snapshot();
+    var oneWay = story.tell("n3", "n2").snapshot();
+    var bothWays = story.tell("n1", "n3").snapshot();
+
+    assertThat(PendingTie.differs(healed, oneWay)).isFalse();
+    assertThat(PendingTie.differs(oneWay, bothWays)).isTrue();
+  }
+
+  @Test
   void checksJudgeATieAtOnce() {
     heal(1);
 

@@ -135,6 +135,9 @@ class PastPictureTest {
     assertThat(seen.stream().filter(at -> !at.showing().snapshot().flights().isEmpty()))
         .as("pictures with dots")
         .isNotEmpty();
+    // What follows a landing moves only while history plays.
+    act(() -> model.timeline().toStart());
+    act(() -> model.timeline().play());
     for (var at : seen.reversed()) {
       var replay = replay(at.showing());
       assertSame(at, onFx(() -> picture(graph, replay)));

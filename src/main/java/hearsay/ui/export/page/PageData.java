@@ -15,6 +15,7 @@ import hearsay.journal.series.StepSize;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Lag;
+import hearsay.journal.verdict.PendingTie;
 import hearsay.story.Cue;
 import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.geometry.Box;
@@ -238,6 +239,7 @@ final class PageData {
     PageWaits.deliveredBy(event, shown).ifPresent(this::deliver);
     landings.add(entry, time.millis());
     inside.add(event, shown, time.millis());
+    var before = shown;
     shown = shown.with(entry);
     captions.add(entry);
     graph.add(event);
@@ -248,6 +250,7 @@ final class PageData {
     addBookmarks();
     isChanged |=
         StepSize.STATE.stopsAt(event)
+            || PendingTie.differs(before, shown)
             || shown.hasSeenExternal()
             || shown.isTraced()
             || (event instanceof JournalEvent.PeerChanged && press.isInside())
