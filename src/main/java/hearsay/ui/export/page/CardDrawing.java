@@ -111,6 +111,7 @@ final class CardDrawing {
       drawDisc(svg, state);
     } else {
       slots.setFloor(shape.metrics.height() + (below(state).isEmpty() ? 0 : 1.5 * remarkSize()));
+      slots.setCeiling(above(state).isEmpty() ? 0 : -1.2 * remarkSize());
       svg.section("content", () -> drawContent(svg, state, slots));
       drawRemarks(svg, state);
     }
@@ -243,6 +244,10 @@ final class CardDrawing {
     return Math.clamp(em, shape.smallest, LARGEST_REMARK);
   }
 
+  private String above(CardState state) {
+    return isFull || state.isHarmed() ? state.above() : "";
+  }
+
   private static String below(CardState state) {
     var role = state.role() == GossipRole.NONE ? "" : state.role().text();
     return !state.below().isEmpty()
@@ -252,9 +257,7 @@ final class CardDrawing {
 
   private void drawRemarks(Markup svg, CardState state) {
     double size = remarkSize();
-    if (isFull || state.isHarmed()) {
-      drawRemark(svg, state.above(), "tag above", -0.6 * size, size);
-    }
+    drawRemark(svg, above(state), "tag above", -0.6 * size, size);
     drawRemark(svg, below(state), "tag below", shape.metrics.height() + 0.65 * size, size);
   }
 

@@ -11,6 +11,7 @@ final class CardSlots {
   private final Map<ActorId, Box> entries = new HashMap<>();
   private Box state;
   private double floor;
+  private double ceiling;
 
   CardSlots(Box card) {
     state = card;
@@ -32,6 +33,14 @@ final class CardSlots {
 
   void setFloor(double y) {
     floor = y;
+  }
+
+  void setCeiling(double y) {
+    ceiling = y;
+  }
+
+  double ceiling() {
+    return ceiling;
   }
 
   double floor() {

@@ -200,6 +200,11 @@ final class PageCards {
         return box.y() + at(node).map(CardSlots::floor).orElse(box.height());
       }
 
+      @Override
+      public double ceiling(String node, double top) {
+        return top + at(node).map(CardSlots::ceiling).orElse(0.0);
+      }
+
       private Optional<CardSlots> at(String node) {
         return Optional.ofNullable(states.get(node))
             .flatMap(it -> it.at(millis))
