@@ -1,9 +1,12 @@
 package hearsay.journal.landing;
 
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.spread.Exchange;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// The messages that land at one moment, as [LandingFinder] finds them. The picture, the bytes, the
@@ -43,6 +46,24 @@ public record Landings(
       Optional<Landing> told,
       Optional<Exchange> exchange) {
     this(moving, ended, told, exchange, Optional.empty(), Optional.empty());
+  }
+
+  /// Returns the nodes to which a message is going as part of one send. Unless it waits or is a
+  /// question, that is only its own receiver. Of several questions, any may get the first answer.
+  public static List<String> receivers(InFlightMessage message, ClusterSnapshot now) {
+    var isShared =
+        now.flights().containsKey(message.frame())
+            && (message.waits() || Exchange.isQuestion(message.message().kind()));
+    return !isShared
+        ? List.of(message.link().to())
+        : now.flights().values().stream()
+            .filter(it -> it.link().from().equals(message.link().from()))
+            .filter(it -> Objects.equals(it.name(), message.name()))
+            .filter(it -> it.message().equals(message.message()))
+            .map(it -> it.link().to())
+            .distinct()
+            .sorted(NodeNames.ORDER)
+            .toList();
   }
 
   public boolean isTold(FrameKey frame) {

@@ -166,11 +166,8 @@ final class Teller {
     if (own.isInFlight()
         && own.from().equals(message.from())
         && own.message().equals(message.message())) {
-      // Of one send to several peers, which socket is written first is a matter of chance. But the
-      // first question gets the first answer, which is the one that lands.
-      var isByName = isManual || message.lands;
-      return order > 0
-          || (order == 0 && isByName && NodeNames.ORDER.compare(message.to(), own.to()) < 0);
+      // Of one send to several peers, which socket is written first is a matter of chance.
+      return order > 0 || (order == 0 && NodeNames.ORDER.compare(message.to(), own.to()) < 0);
     }
     var overtakes = own.isInFlight() && own.to().equals(message.to()) && message.isAheadOf(own);
     return !isManual && message.lands && (order > 0 || (order == 0 && overtakes));

@@ -54,7 +54,7 @@ public record Exchange(Cause cause, long begin, boolean isNews, List<Leg> legs) 
     legs = List.copyOf(legs);
   }
 
-  static boolean isQuestion(MessageKind kind) {
+  public static boolean isQuestion(MessageKind kind) {
     return kind == MessageKind.PULL || kind == MessageKind.DIGEST;
   }
 

@@ -144,7 +144,7 @@ final class MessageLayer {
         around.links().isThinned()
             && !now.snapshot().rounds().isOn()
             && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
-    var marked = marked(around.highlights());
+    var marked = marked(around.highlights(), now.snapshot());
     pixels.draw(
         surface -> {
           painter.paint(
@@ -177,11 +177,15 @@ final class MessageLayer {
         flights, visible, taken, stage.plan(), painter.dotRadius(), clusterNanos, wallNanos);
   }
 
-  /// The selected message or, on *Inside*, the one whose bytes are shown.
-  private @Nullable FrameKey marked(Highlights highlights) {
+  /// The selected message or, on *Inside*, the one whose bytes are shown, unless several have them.
+  private @Nullable FrameKey marked(Highlights highlights, ClusterSnapshot now) {
     return highlights.frame() != null || !view.shown().areNamed()
         ? highlights.frame()
-        : landings.told().map(Landing::frame).orElse(null);
+        : landings
+            .told()
+            .filter(it -> Landings.receivers(it.flight(), now).size() == 1)
+            .map(Landing::frame)
+            .orElse(null);
   }
 
   /// A token passes under the mark of another link's cut.

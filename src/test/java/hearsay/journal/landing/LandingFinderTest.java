@@ -218,13 +218,17 @@ class LandingFinderTest {
   }
 
   @Test
-  void ofEqualQuestionsTheOneThatIsAnsweredFirstIsTold() {
-    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n2", 1).click("n3", 1);
+  void aQuestionToSeveralPeersHasThemAllAsReceiversButNewsOnlyItsOwn() {
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n2", 1);
     var pull = new Message.Pull(new VersionedCounter(0, 0));
-    var first = story.send("n1", "n3", pull);
-    story.send("n1", "n2", pull);
+    story.send("n1", "n3", pull);
+    var question = story.send("n1", "n2", pull);
+    story.send("n2", "n3");
+    var news = story.send("n2", "n1");
+    var now = story.snapshot();
 
-    assertThat(last(story.spread(1), true).isTold(first)).isTrue();
+    assertThat(Landings.receivers(now.flights().get(question), now)).containsExactly("n2", "n3");
+    assertThat(Landings.receivers(now.flights().get(news), now)).containsExactly("n1");
   }
 
   @Test

@@ -11,6 +11,7 @@ import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.flight.MessageContent;
 import hearsay.ui.model.bytes.MessageBytes;
+import hearsay.ui.model.narration.claim.Mentions;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +60,11 @@ public final class ShownBytes {
     var isPicked = own.isPresent();
     var isEarlier = isPicked ? !isDrawn(picked, now, landings) : landings.told().isEmpty();
     var hasLength = !concealed.contains(Concealed.CONCLUSIONS);
-    var title = title(entry, now, OptionalInt.empty());
+    var receivers =
+        told.filter(_ -> !isPicked)
+            .map(it -> Landings.receivers(it, now))
+            .orElse(List.of(((FrameSent) entry.event()).link().to()));
+    var title = title(entry, receivers, now, OptionalInt.empty());
     var next = new Source(entry, qualified(title, isPicked, isEarlier), hasLength);
     if (!next.equals(source)) {
       source = next;
@@ -69,7 +74,9 @@ public final class ShownBytes {
       } else {
         var length =
             hasLength ? OptionalInt.of(MessageBytes.length(bytes.message())) : OptionalInt.empty();
-        panel = new BytesPanel(qualified(title(entry, now, length), isPicked, isEarlier), bytes);
+        panel =
+            new BytesPanel(
+                qualified(title(entry, receivers, now, length), isPicked, isEarlier), bytes);
       }
     }
     return panel;
@@ -108,10 +115,12 @@ public final class ShownBytes {
     return new BytesPanel(text, null);
   }
 
-  private static String title(JournalEntry entry, ClusterSnapshot now, OptionalInt length) {
+  private static String title(
+      JournalEntry entry, List<String> receivers, ClusterSnapshot now, OptionalInt length) {
     var sent = (FrameSent) entry.event();
     var from = now.displayName(sent.link().from(), entry.position());
-    var to = now.displayName(sent.link().to(), entry.position());
+    var to =
+        Mentions.text(receivers.stream().map(it -> now.displayName(it, entry.position())).toList());
     var type = MessageContent.name(sent.message().kind());
     var name = now.names().in(BYTES.get("title", type, from, to));
     return length.isPresent() ? BYTES.get("length", name, length.getAsInt()) : name;

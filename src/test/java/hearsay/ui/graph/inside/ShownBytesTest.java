@@ -29,6 +29,8 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShownBytesTest {
   private static final Texts BYTES = Texts.of(ShownBytes.class, "bytes");
@@ -82,6 +84,17 @@ class ShownBytesTest {
 
     assertThat(title(null)).startsWith("PULL from n3 to n2");
     assertThat(panel(null, Concealed.TRAFFIC).title()).isEqualTo(BYTES.get("none"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'n1+1>m1; keep m1', PUSH from n1 to n2 and n3",
+    "'n1+1>m1; m1>n3; keep m1 to n2', PUSH from n1 to n3"
+  })
+  void theTitleNamesEveryNodeForWhichTheBytesWait(String steps, String title) throws Exception {
+    var journal = Stories.record(Rule.VERSIONED, "nodes 3; " + steps).journal();
+
+    assertThat(latest(journal).title()).startsWith(title + ":");
   }
 
   @Test

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public sealed interface InsideClaim extends Claim {
   /// The first message of an exchange, and its answer once that has been sent.
   ///
-  /// @param receivers all nodes for which the first message still waits, or else its one receiver
+  /// @param receivers the nodes to which the first message is going, or the one that it has reached
   record Messages(Exchange exchange, List<String> receivers, Kind kind) implements InsideClaim {}
 
   /// Why the first message was sent.

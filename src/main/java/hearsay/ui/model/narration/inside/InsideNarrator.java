@@ -6,6 +6,7 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -128,11 +129,6 @@ public final class InsideNarrator {
     var kind =
         now.isManual() ? Kind.AWAITING_USER : verdict == Kind.CONVERGED ? Kind.REMARK : verdict;
     var waits = waits(exchange);
-    var receivers =
-        waits
-            .filter(_ -> exchange.legs().size() == 1)
-            .map(it -> it.to().stream().distinct().toList())
-            .orElse(List.of(exchange.first().link().to()));
     var parts = new ArrayList<>(progress(exchange));
     if (parts.isEmpty()) {
       parts.add(new InsideClaim.Reason(exchange.cause(), exchange.first().link().from()));
@@ -144,15 +140,19 @@ public final class InsideNarrator {
     }
     return Optional.of(
         Words.of(
-            new InsideClaim.Messages(exchange, receivers, kind),
+            new InsideClaim.Messages(exchange, receivers(exchange), kind),
             new InsideClaim.Sentences(List.copyOf(parts))));
+  }
+
+  private List<String> receivers(Exchange exchange) {
+    var first = now.flights().get(exchange.first().frame());
+    return first == null ? List.of(exchange.first().link().to()) : Landings.receivers(first, now);
   }
 
   /// The whole exchange in one line.
   private Claim summary(Exchange exchange) {
     var parts = new ArrayList<Claim>();
-    parts.add(
-        new InsideClaim.Messages(exchange, List.of(exchange.first().link().to()), Kind.REMARK));
+    parts.add(new InsideClaim.Messages(exchange, receivers(exchange), Kind.REMARK));
     parts.addAll(progress(exchange));
     return new InsideClaim.Sentences(List.copyOf(parts));
   }
