@@ -521,7 +521,7 @@ public final class GraphView extends Region {
         now, new MessageLayer.Surroundings(links.frame(), highlights, taken, rings, isAnimated));
     nodes.cards.roll(messages.rolls());
     var isRunning = isAnimated && !now.snapshot().isPaused();
-    if ((messages.pollLanded() && isAnimated) || (isRunning && messages.flights().hasBounce())) {
+    if (isRunning && messages.flights().hasBounce()) {
       model.onMotion();
     }
     if (band != null) {

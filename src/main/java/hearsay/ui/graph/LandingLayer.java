@@ -24,16 +24,13 @@ import java.util.stream.Stream;
 /// JavaFX thread only.
 final class LandingLayer {
   /// The part of the aftermath in which a card's total rolls.
-  private static final double ROLL = 0.3;
+  private static final double ROLL = 0.22;
 
   private List<Token> ended = List.of();
   private long wallNanos = Long.MAX_VALUE;
 
-  /// Returns whether a message has landed since the last call.
-  boolean update(ClusterSnapshot now, Landings landings, FlightTable.View view) {
-    var before = ended.stream().map(Token::landing).toList();
+  void update(ClusterSnapshot now, Landings landings, FlightTable.View view) {
     ended = view.ended(now, landings);
-    return !ended.stream().map(Token::landing).allMatch(before::contains);
   }
 
   /// Whether the delivery or loss at a journal position leaves a mark.

@@ -50,7 +50,6 @@ final class MessageLayer {
   private Landings landings = Landings.NONE;
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(stage, false);
-  private boolean hasLanded;
 
   /// What a frame shows beside its messages.
   ///
@@ -99,15 +98,8 @@ final class MessageLayer {
     landings = finder.get();
     view = treeDisplay.view(snapshot, stage.plan(), filter.get());
     flights = FlightTable.of(snapshot, landings, view);
-    hasLanded |= ends.update(snapshot, landings, view);
+    ends.update(snapshot, landings, view);
     waiting.setNamed(view.shown().areNamed());
-  }
-
-  /// Returns whether a message has landed since the last call, so that its motion goes on.
-  boolean pollLanded() {
-    var result = hasLanded;
-    hasLanded = false;
-    return result;
   }
 
   /// Starts the animations for the messages that have just arrived or been lost.

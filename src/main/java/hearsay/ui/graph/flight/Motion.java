@@ -109,18 +109,23 @@ public final class Motion {
   }
 
   public void paint(Surface surface, double time) {
-    sprites().forEach(it -> it.paint(surface, time));
+    sprites(time >= AT_CARD).forEach(it -> it.paint(surface, time));
   }
 
   /// Returns the sprites from back to front.
   public List<Sprite> sprites() {
+    return sprites(true);
+  }
+
+  /// The comparisons cost the most, and nothing of them is seen while the message is on its link.
+  private List<Sprite> sprites(boolean hasPairs) {
     var sprites = new ArrayList<Sprite>();
     sprites.add(new Sprite(this::paintLabels, onLink()));
     if (token.comparisons().isEmpty()) {
       sprites.add(wholeMessage());
     } else {
       var places = badges.cells(token.content(), body);
-      var pairs = pairs();
+      var pairs = hasPairs ? pairs() : List.<Box>of();
       for (int i = 0; i < pairs.size(); i++) {
         sprites.addAll(pair(i, pairs.get(i)));
       }

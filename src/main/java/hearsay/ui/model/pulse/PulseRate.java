@@ -24,6 +24,9 @@ public final class PulseRate {
   /// longer only fades, and looks smooth at the idle rate.
   static final long ACTIVE_NANOS = 600_000_000L;
 
+  /// How long a total rolls after a message has arrived. The rest fades, as the idle rate can show.
+  static final long LANDED_NANOS = 200_000_000L;
+
   /// The fade duration for an anti-entropy round that changes nothing.
   static final long SHORT_FADE_NANOS = 750_000_000L;
 
@@ -143,8 +146,7 @@ public final class PulseRate {
         || showing.fresh().stream().anyMatch(entry -> isSignificant(entry, snapshot))) {
       markActive(realNanos);
     } else if (moving.stream().anyMatch(flight -> isInformative(flight, snapshot))) {
-      // Nothing moves after the arrival: a card's light fades in steps that the idle rate shows.
-      activeUntilNanos = Math.max(activeUntilNanos, realNanos + IDLE_MILLIS * 1_000_000L);
+      activeUntilNanos = Math.max(activeUntilNanos, realNanos + LANDED_NANOS);
       fadeUntil(realNanos + FADE_NANOS);
     } else if (moving.stream()
         .anyMatch(flight -> !flight.waits() && messages.shown().has(flight))) {
