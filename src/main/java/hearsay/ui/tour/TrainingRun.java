@@ -29,6 +29,8 @@ public final class TrainingRun {
     try {
       var robot = new TourRobot(window);
       robot.click("plus-n1");
+      FxThread.until(
+          () -> "the update lands", () -> !window.viewModel().landings().ended().isEmpty());
       robot.click("partition");
       robot.click("isolate-n2");
       robot.click("plus-n2");
