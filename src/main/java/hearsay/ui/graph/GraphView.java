@@ -499,6 +499,7 @@ public final class GraphView extends Region {
             selectionState.highlightProperty().get(),
             model.timeline().times()::preciseText);
     pseudoClassStateChanged(AGREED, nodes.show(now, recovery.sides(), plan, highlights));
+    messages.forgetPlaces();
     if (updateSides() || (band != null && !now.snapshot().awaitingPeers().isEmpty())) {
       paintLinks();
     }

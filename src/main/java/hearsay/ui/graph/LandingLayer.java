@@ -7,18 +7,19 @@ import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.flight.FlightTable;
+import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.LandingMarks;
 import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.flight.Motion;
 import hearsay.ui.graph.flight.Token;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.waiting.WaitingLayer;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The ends of the messages that land: the last part of each [Motion], and the marks that stay.
 /// JavaFX thread only.
@@ -27,6 +28,8 @@ final class LandingLayer {
   private static final double ROLL = 0.22;
 
   private List<Token> ended = List.of();
+  private @Nullable LandingMarks marks;
+  private List<Box> avoided = List.of();
   private long wallNanos = Long.MAX_VALUE;
 
   void update(ClusterSnapshot now, Landings landings, FlightTable.View view) {
@@ -39,8 +42,16 @@ final class LandingLayer {
         .anyMatch(it -> Objects.requireNonNull(it.landing().end()).position() == position);
   }
 
-  LandingMarks marks(LandingStage stage, Collection<Box> taken) {
-    return new LandingMarks(stage, ended, taken);
+  LandingMarks marks(LandingStage stage, List<Box> taken) {
+    if (marks == null || !taken.equals(avoided)) {
+      marks = new LandingMarks(stage, ended, taken);
+      avoided = List.copyOf(taken);
+    }
+    return marks;
+  }
+
+  void forgetMarks() {
+    marks = null;
   }
 
   /// @param wallNanos the time shown, or [Long#MAX_VALUE] to show everything at rest
@@ -63,10 +74,9 @@ final class LandingLayer {
     return moving().findAny().isPresent();
   }
 
-  void paintAftermath(Surface surface, LandingStage stage) {
+  void paintAftermath(Surface surface, GraphPainter painter) {
     moving()
-        .forEach(
-            token -> stage.motion(token, null).ifPresent(it -> it.paint(surface, time(token))));
+        .forEach(token -> painter.motion(token).ifPresent(it -> it.paint(surface, time(token))));
   }
 
   /// Returns how far the totals of the cards that have just changed have rolled, from 0 to 1.

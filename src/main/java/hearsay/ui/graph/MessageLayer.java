@@ -100,6 +100,13 @@ final class MessageLayer {
     flights = FlightTable.of(snapshot, landings, view);
     ends.update(snapshot, landings, view);
     waiting.setNamed(view.shown().areNamed());
+    forgetPlaces();
+  }
+
+  /// Call it when the cards have changed, and with them perhaps the places of their slots.
+  void forgetPlaces() {
+    painter.forgetMotions();
+    ends.forgetMarks();
   }
 
   /// Starts the animations for the messages that have just arrived or been lost.
@@ -157,7 +164,7 @@ final class MessageLayer {
     top.draw(
         surface -> {
           around.rings().paint(surface, stage.plan(), stage.palette());
-          ends.paintAftermath(surface, stage);
+          ends.paintAftermath(surface, painter);
           marks.paint(surface);
           painter.paintTokens(surface, flights, clusterNanos);
           painter.paintRing(surface, flights, marked, clusterNanos);

@@ -5,6 +5,7 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.Highlights;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class GraphPainter {
   private final EffectPainter effectPainter;
   private final HighlightPainter highlightPainter;
   private final LandingStage stage;
+  private final Map<Token, Optional<Motion>> motions = new IdentityHashMap<>();
 
   public GraphPainter(LandingStage stage, boolean isMotionReduced) {
     var palette = stage.palette();
@@ -88,7 +90,17 @@ public final class GraphPainter {
     var token = flights.token(dot);
     return token == null || flights.isGone(dot, flights.fraction(dot, clusterNanos))
         ? Optional.empty()
-        : stage.motion(token, null);
+        : motion(token);
+  }
+
+  /// Returns the motion of a token that comes from its sender, which is kept for the next frames.
+  public Optional<Motion> motion(Token token) {
+    return motions.computeIfAbsent(token, it -> stage.motion(it, null));
+  }
+
+  /// Call it when there are new tokens, or the slots of a card may have moved.
+  public void forgetMotions() {
+    motions.clear();
   }
 
   /// Paints a ring around a message, while it is on its link.

@@ -57,6 +57,7 @@ public final class Motion {
   private final Route route;
   private final Box body;
   private final List<Keyframe> travel;
+  private @Nullable List<Sprite> built;
 
   /// @param waitedAt where the message has waited on its link, or null if it comes from its sender
   Motion(Token token, LandingStage stage, Route route, @Nullable Point waitedAt) {
@@ -109,23 +110,27 @@ public final class Motion {
   }
 
   public void paint(Surface surface, double time) {
-    sprites(time >= AT_CARD).forEach(it -> it.paint(surface, time));
+    for (var sprite : sprites()) {
+      sprite.paint(surface, time);
+    }
   }
 
   /// Returns the sprites from back to front.
   public List<Sprite> sprites() {
-    return sprites(true);
+    if (built == null) {
+      built = build();
+    }
+    return built;
   }
 
-  /// The comparisons cost the most, and nothing of them is seen while the message is on its link.
-  private List<Sprite> sprites(boolean hasPairs) {
+  private List<Sprite> build() {
     var sprites = new ArrayList<Sprite>();
     sprites.add(new Sprite(this::paintLabels, onLink()));
     if (token.comparisons().isEmpty()) {
       sprites.add(wholeMessage());
     } else {
       var places = badges.cells(token.content(), body);
-      var pairs = hasPairs ? pairs() : List.<Box>of();
+      var pairs = pairs();
       for (int i = 0; i < pairs.size(); i++) {
         sprites.addAll(pair(i, pairs.get(i)));
       }
@@ -136,7 +141,7 @@ public final class Motion {
     if (!token.replaced().isEmpty()) {
       sprites.add(replaced());
     }
-    return sprites;
+    return List.copyOf(sprites);
   }
 
   /// The title and the arrowhead appear as the message leaves its sender, and go as it docks.

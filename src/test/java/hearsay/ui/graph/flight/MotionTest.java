@@ -72,17 +72,6 @@ class MotionTest {
   }
 
   @Test
-  void aFrameShowsWhatAllSpritesShow() {
-    var motion = motion(token(story.click("n2", 1).send("n2", "n3")));
-
-    for (int step = 0; step <= 100; step++) {
-      double time = Motion.END * step / 100;
-      assertThat(texts(it -> motion.paint(it, time)))
-          .isEqualTo(texts(it -> motion.sprites().forEach(sprite -> sprite.paint(it, time))));
-    }
-  }
-
-  @Test
   void oldNewsBouncesOffBeforeTheJournalRecordsItsArrival() {
     var late = story.click("n1", 2).send("n1", "n3");
     story.click("n1", 1).tell("n1", "n3");
