@@ -34,26 +34,6 @@
     <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
-    <!-- Where select-jdk.bsh looks for an installed JDK if Maven's own is too old. -->
-    <hearsay.jdk.search>
-      /usr/lib/jvm/*, /usr/lib64/jvm/*, /usr/java/*, /usr/jdk/*, /usr/local/java/*, /opt/java/*,
-      /Library/Java/JavaVirtualMachines/*, ~/Library/Java/JavaVirtualMachines/*,
-      /opt/homebrew/opt/*/libexec/openjdk.jdk, /usr/local/opt/*/libexec/openjdk.jdk,
-      C:/Program Files/Eclipse Adoptium/*, C:/Program Files/Java/*, C:/Program Files/Microsoft/*,
-      C:/Program Files/Amazon Corretto/*, C:/Program Files/BellSoft/*, C:/Program Files/Zulu/*, ~/scoop/apps/*/current,
-      ~/.m2/jdks/*, ~/.jdks/*, ~/.gradle/jdks/*, ~/.sdkman/candidates/java/*, ~/.jenv/versions/*, ~/.jabba/jdk/*,
-      ~/.jbang/cache/jdks/*, ~/.asdf/installs/java/*, ~/.local/share/mise/installs/java/*
-    </hearsay.jdk.search>
-    <!-- The Eclipse Temurin that select-jdk.bsh downloads if no installed JDK is new enough. -->
-    <hearsay.jdk.download>true</hearsay.jdk.download>
-    <hearsay.jdk.url>https://github.com/adoptium/temurin25-binaries/releases/download</hearsay.jdk.url>
-    <hearsay.jdk.version>25.0.5.1+2</hearsay.jdk.version>
-    <hearsay.jdk.sha256.x64_linux>760f91b22c3efc9bd1b64ff950598231be82928cc807e30691a0e7a2995a62c0</hearsay.jdk.sha256.x64_linux>
-    <hearsay.jdk.sha256.aarch64_linux>c37879e0d08eeb1baa69fcbb7758cd455b7b1c0ceab1e2a136ccb1713c530984</hearsay.jdk.sha256.aarch64_linux>
-    <hearsay.jdk.sha256.x64_mac>b4b96fb7b9babd1b4faab1238e1835d0d7dd77b0690d220643c749a9ac00db36</hearsay.jdk.sha256.x64_mac>
-    <hearsay.jdk.sha256.aarch64_mac>248353ea41be39d5d2c1c67c7ce0ae4d1668966aacd0c5308464bc1be42f677b</hearsay.jdk.sha256.aarch64_mac>
-    <hearsay.jdk.sha256.x64_windows>849d380ab0a64d9098e7d3a2de28beb73841c3b255c8284f019ccd8748c5eb5b</hearsay.jdk.sha256.x64_windows>
-
     <javafx.version>26.0.2</javafx.version>
     <atlantafx.version>2.1.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
@@ -80,7 +60,7 @@
     <errorprone.main>${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=hearsay -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</errorprone.main>
     <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>1.37.0</google-java-format.version>
-    <!-- The formatter needs the selected JDK, so it runs in its own process. -->
+    <!-- The formatter needs access to the internals of javac, so it runs in its own process. -->
     <format.command>@src/build/format.options -cp %classpath src/build/Format.java target/formatted/${google-java-format.version}</format.command>
     <format.mode>CHECK</format.mode>
     <format.skip>true</format.skip>
@@ -142,19 +122,39 @@
         <!-- jpackage makes its Windows launchers read-only, and only "force" deletes such files. -->
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version><configuration><force>true</force></configuration></plugin>
         <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
-        <!-- Newer versions use the jar tool of the JDK that runs Maven, which may be too old for module-info. -->
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.0.2</version></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
       </plugins>
     </pluginManagement>
 
     <plugins>
       <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
         <executions>
           <execution>
-            <!-- Selects the JDK, and sets the properties that this file uses but does not define. -->
+            <id>requirements</id><goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireJavaVersion>
+                  <version>${maven.compiler.release}</version>
+                  <message>Install JDK ${maven.compiler.release} or newer from https://adoptium.net, set JAVA_HOME to its folder and run this command again.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>3.10</version>
+                  <message>Hearsay needs Maven 3.10 or newer. Use ./mvnw instead of mvn.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.9.1</version>
+        <executions>
+          <execution>
+            <!-- Sets the properties that this file uses but does not define. -->
             <id>configure</id><phase>validate</phase><goals><goal>bsh-property</goal></goals>
             <configuration><source>source(project.getBasedir() + "/src/build/configure.bsh");</source></configuration>
           </execution>
@@ -182,7 +182,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <!-- Many tests wait for windows or processes, so three forks keep two cores busy. The compiler
                directives limit the optimising JIT to hot code; their notice would corrupt Surefire's channel. -->
@@ -198,20 +198,13 @@
             --add-opens=javafx.graphics/com.sun.javafx.application=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
-      <plugin>
-        <!-- Removes timestamps, which this version of the jar plugin cannot do. -->
-        <groupId>io.github.zlika</groupId>
-        <artifactId>reproducible-build-maven-plugin</artifactId>
-        <version>0.17</version>
-        <executions><execution><id>reproducible-jar</id><phase>package</phase><goals><goal>strip-jar</goal></goals></execution></executions>
-      </plugin>
       <!-- Plugins of one phase run in this order. The profiles need these two before exec-maven-plugin. -->
       <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
       <plugin><groupId>org.panteleyev</groupId><artifactId>jpackage-maven-plugin</artifactId><version>1.8.0</version></plugin>
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.4</version>
+        <version>3.8.1</version>
         <configuration><executable>${javafx.executable}</executable></configuration>
         <dependencies>
           <dependency><groupId>com.google.googlejavaformat</groupId><artifactId>google-java-format</artifactId><version>${google-java-format.version}</version></dependency>
@@ -251,8 +244,8 @@
           </options>
         </configuration>
         <dependencies>
-          <!-- 0.0.8 brings a plexus-java that cannot read class files newer than the JDK that runs Maven. -->
-          <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-java</artifactId><version>1.6.0</version></dependency>
+          <!-- 0.0.8 brings a plexus-java that cannot read the class files of Java 25. -->
+          <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-java</artifactId><version>1.9.0</version></dependency>
         </dependencies>
       </plugin>
     </plugins>
@@ -729,7 +722,7 @@
           <plugin>
             <groupId>org.jreleaser</groupId>
             <artifactId>jreleaser-maven-plugin</artifactId>
-            <version>1.23.0</version>
+            <version>1.26.0</version>
             <configuration><configFile>src/deploy/release/jreleaser.yml</configFile></configuration>
           </plugin>
         </plugins>
@@ -737,7 +730,7 @@
     </profile>
 
     <profile>
-      <!-- JavaFX has no libraries for this platform. Looking for them would fail before select-jdk.bsh gives its advice. -->
+      <!-- JavaFX has no libraries for this platform. Looking for them would fail before the advice is given. -->
       <id>windows-on-arm</id>
       <activation><os><family>windows</family><arch>aarch64</arch></os></activation>
       <dependencies>
@@ -746,6 +739,23 @@
         <dependency><groupId>org.openjfx</groupId><artifactId>javafx-fxml</artifactId><version>${javafx.version}</version>
           <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>windows-on-arm</id><goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <alwaysFail><message>JavaFX does not support Windows on ARM, so install the x64 JDK ${maven.compiler.release} from https://adoptium.net, set JAVA_HOME to its folder and run this command again.</message></alwaysFail>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

@@ -36,7 +36,7 @@ import javax.imageio.ImageIO;
 
 /// Runs the README's first command, and clicks through "A first demo" with the real mouse pointer.
 /// It then presents a scene with the keys. Run `java .ci/FirstDemo.java` in the project's folder,
-/// with JDK 17 or newer, one screen and Hearsay's default settings. The screenshots and the log go
+/// with JDK 25 or newer, one screen and Hearsay's default settings. The screenshots and the log go
 /// to `target/demo`, also after a failure.
 ///
 /// A Java agent, [Probe], tells where the controls are and what they show. So the demo depends on

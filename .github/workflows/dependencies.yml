@@ -37,17 +37,6 @@ jobs:
         uses: google/osv-scanner-action/osv-scanner-action@8deb546fdb875b9996d27d4950be7312dac076a1 # v2.5.0
         with:
           scan-args: --lockfile=target/bom.json
-      - name: newer release of the pinned JDK
-        if: ${{ !cancelled() }}
-        run: |
-          pinned=$(sed -n 's|.*<hearsay.jdk.version>\(.*\)<.*|\1|p' pom.xml)
-          newest=$(curl -fsS --retry 3 \
-            "https://api.adoptium.net/v3/assets/latest/${pinned%%[.+]*}/hotspot?image_type=jdk&os=linux&architecture=x64" |
-            jq -er '.[0].release_name')
-          if [ "$newest" != "jdk-$pinned" ]; then
-            echo "::error file=pom.xml::Temurin $newest is out, and pom.xml pins $pinned. Update the version and its five checksums."
-            exit 1
-          fi
 
   long-tests:
     runs-on: ubuntu-24.04

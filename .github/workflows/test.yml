@@ -34,7 +34,7 @@ jobs:
         if: matrix.java == '25'
       - run: ./mvnw -B verify
 
-  # A teacher's first start: an accent in the folder's name, only JDK 21, and the real JDK download.
+  # A teacher's first start: the README's demo, with an accent in the folder's name.
   demo:
     strategy:
       fail-fast: false
@@ -44,8 +44,7 @@ jobs:
     timeout-minutes: 25
     env:
       FOLDER: Jürgen Öz
-      # Hides the runner's other JDKs from the build.
-      MAVEN_ARGS: -B -ntp -Dhearsay.jdk.search=none
+      MAVEN_ARGS: -B -ntp
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -54,7 +53,7 @@ jobs:
       - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
         with:
           distribution: temurin
-          java-version: '21'
+          java-version: '25'
       - name: play the demo on a virtual screen
         if: runner.os == 'Linux'
         working-directory: ${{ env.FOLDER }}
@@ -66,9 +65,6 @@ jobs:
         if: runner.os != 'Linux'
         working-directory: ${{ env.FOLDER }}
         run: java .ci/FirstDemo.java
-      - name: check that the JDK was downloaded
-        shell: bash
-        run: ls -d ~/.m2/jdks/temurin-*
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         if: ${{ !cancelled() }}
         with:

@@ -1,5 +1,5 @@
 // An external node with a PN-counter: node pn_node.js http://127.0.0.1:8000 [PORT]
-// The wire protocol is specified in docs/protocol.md.
+// It needs Node.js 26 or newer. The wire protocol is specified in docs/protocol.md.
 'use strict'
 const net = require('node:net')
 const { randomBytes } = require('node:crypto')
