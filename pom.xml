@@ -34,11 +34,11 @@
     <!-- Lets the application set its window class and open files on macOS. The launcher passes the same option. -->
     <hearsay.windowClass>--add-exports=javafx.graphics/com.sun.glass.ui=hearsay</hearsay.windowClass>
 
-    <javafx.version>26.0.2</javafx.version>
-    <atlantafx.version>2.1.0</atlantafx.version>
+    <javafx.version>27.0.1.1</javafx.version>
+    <atlantafx.version>3.0.0</atlantafx.version>
     <ikonli.version>12.4.0</ikonli.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>3.3.0</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -50,12 +50,12 @@
     <pekko.version>1.7.1</pekko.version>
     <junit.version>6.1.3</junit.version>
     <testfx.version>4.0.18</testfx.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <axe.version>4.10.2</axe.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <axe.version>4.11.3</axe.version>
 
-    <errorprone.version>2.53.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <errorprone.checks>-Xplugin:ErrorProne -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedNestedClass:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:UnusedMethod:ExemptingMethodAnnotations=javafx.fxml.FXML</errorprone.checks>
     <errorprone.main>${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=hearsay -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</errorprone.main>
     <nullaway.version>0.14.4</nullaway.version>
@@ -472,8 +472,8 @@
       <dependencies>
         <dependency><groupId>com.hazelcast</groupId><artifactId>hazelcast</artifactId><version>5.7.0</version><scope>test</scope></dependency>
         <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-distributed-data_2.13</artifactId><version>${pekko.version}</version><scope>test</scope></dependency>
-        <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>5.5.7.Final</version><scope>test</scope></dependency>
-        <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>1.1.4.Final</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jgroups</groupId><artifactId>jgroups</artifactId><version>5.5.9.Final</version><scope>test</scope></dependency>
+        <dependency><groupId>org.jgroups</groupId><artifactId>jgroups-raft</artifactId><version>1.1.6.Final</version><scope>test</scope></dependency>
       </dependencies>
     </profile>
 
@@ -722,7 +722,7 @@
           <plugin>
             <groupId>org.jreleaser</groupId>
             <artifactId>jreleaser-maven-plugin</artifactId>
-            <version>1.26.0</version>
+            <version>1.23.0</version>
             <configuration><configFile>src/deploy/release/jreleaser.yml</configFile></configuration>
           </plugin>
         </plugins>
