@@ -59,7 +59,7 @@
     <errorprone.checks>-Xplugin:ErrorProne -Xep:UnusedMethod:ERROR -Xep:UnusedVariable:ERROR -Xep:UnusedNestedClass:ERROR -Xep:RemoveUnusedImports:ERROR -XepOpt:UnusedMethod:ExemptingMethodAnnotations=javafx.fxml.FXML</errorprone.checks>
     <errorprone.main>${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=hearsay -XepOpt:NullAway:ExcludedFieldAnnotations=javafx.fxml.FXML,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Spec,picocli.CommandLine.ParentCommand,picocli.CommandLine.Mixin</errorprone.main>
     <nullaway.version>0.14.4</nullaway.version>
-    <google-java-format.version>1.37.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <!-- The formatter needs access to the internals of javac, so it runs in its own process. -->
     <format.command>@src/build/format.options -cp %classpath src/build/Format.java target/formatted/${google-java-format.version}</format.command>
     <format.mode>CHECK</format.mode>

@@ -46,20 +46,18 @@ final class DiagramProbe implements Probe {
     var window = onScreen(() -> WindowProbe.open(lab));
     var scene = window.stage().getScene();
     var pictures = onScreen(() -> new WindowProbe.Pictures(scene));
-    onScreen(
-        () -> {
-          lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
-          lab.sessions().show(session, "scrolling");
-          return lab;
-        });
+    onScreen(() -> {
+      lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
+      lab.sessions().show(session, "scrolling");
+      return lab;
+    });
     WindowProbe.rest(effort.span());
-    onScreen(
-        () -> {
-          lab.appearance().stageProperty().set(StageView.DIAGRAM);
-          lab.panes().rightProperty().set(false);
-          lab.timeline().seekTo(session.journal().entry(session.journal().end() - 1));
-          return lab;
-        });
+    onScreen(() -> {
+      lab.appearance().stageProperty().set(StageView.DIAGRAM);
+      lab.panes().rightProperty().set(false);
+      lab.timeline().seekTo(session.journal().entry(session.journal().end() - 1));
+      return lab;
+    });
     WindowProbe.rest(effort.span());
     var scrolling = onScreen(() -> scroll(scene.lookup("#diagram")));
     var rates = new double[2];

@@ -22,12 +22,8 @@ final class JsonReport {
     var list = report.putArray("figures");
     figures.forEach(figure -> list.add(json(figure)));
     var failed = report.putArray("failures");
-    failures.forEach(
-        failure ->
-            failed
-                .addObject()
-                .put("benchmark", failure.benchmark())
-                .put("reason", failure.reason()));
+    failures.forEach(failure ->
+        failed.addObject().put("benchmark", failure.benchmark()).put("reason", failure.reason()));
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report);
   }
 

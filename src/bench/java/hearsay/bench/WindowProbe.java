@@ -57,28 +57,24 @@ record WindowProbe(int nodes, Rule rule, boolean isInside) implements Probe {
     var pictures = onScreen(() -> new Pictures(window.stage().getScene()));
     pictures.await(2);
 
-    onScreen(
-        () -> {
-          lab.appearance()
-              .levelProperty()
-              .set(isInside ? DetailLevel.LECTURE : DetailLevel.EXPLORE);
-          lab.appearance().stageProperty().set(isInside ? StageView.INSIDE : StageView.GRAPH);
-          return lab;
-        });
+    onScreen(() -> {
+      lab.appearance().levelProperty().set(isInside ? DetailLevel.LECTURE : DetailLevel.EXPLORE);
+      lab.appearance().stageProperty().set(isInside ? StageView.INSIDE : StageView.GRAPH);
+      return lab;
+    });
     rest(isQuick ? effort.span() : SETTLING);
     rest(effort.span());
     Play clicks =
         () -> {
           for (var click = 0; click < (isQuick ? 1 : CLICKS); click++) {
             var node = "n" + (click % size + 1);
-            onScreen(
-                () -> {
-                  lab.operations()
-                      .operate(
-                          node,
-                          rule.type().isCounter() ? Operation.of(1) : new Operation.Add(Item.MILK));
-                  return node;
-                });
+            onScreen(() -> {
+              lab.operations()
+                  .operate(
+                      node,
+                      rule.type().isCounter() ? Operation.of(1) : new Operation.Add(Item.MILK));
+              return node;
+            });
             rest(isQuick ? effort.span() : Duration.ofSeconds(1));
           }
         };
@@ -87,12 +83,11 @@ record WindowProbe(int nodes, Rule rule, boolean isInside) implements Probe {
   }
 
   static void close(LabWindow window, LabViewModel lab) {
-    onScreen(
-        () -> {
-          window.close();
-          lab.close();
-          return window;
-        });
+    onScreen(() -> {
+      window.close();
+      lab.close();
+      return window;
+    });
     Platform.exit();
   }
 

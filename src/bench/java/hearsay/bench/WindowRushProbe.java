@@ -49,11 +49,10 @@ final class WindowRushProbe implements Probe {
   }
 
   private static void clickAll(LabViewModel lab, long wanted) throws InterruptedException {
-    Platform.runLater(
-        () -> {
-          lab.operations().armAll(1);
-          lab.operations().fireArmed();
-        });
+    Platform.runLater(() -> {
+      lab.operations().armAll(1);
+      lab.operations().fireArmed();
+    });
     var began = System.nanoTime();
     while (!onScreen(() -> isShownOnAll(lab, wanted))) {
       if (System.nanoTime() - began > 2 * Mesh.PATIENCE_NANOS) {

@@ -49,9 +49,8 @@ class EngineLessonsTest {
     var engines = HELD.values().iterator().next().keySet();
     System.out.println("| lesson | " + String.join(" | ", engines) + " |");
     System.out.println("|---|" + "---|".repeat(engines.size()));
-    HELD.forEach(
-        (lesson, held) ->
-            System.out.println("| %s | %s |".formatted(lesson, String.join(" | ", held.values()))));
+    HELD.forEach((lesson, held) ->
+        System.out.println("| %s | %s |".formatted(lesson, String.join(" | ", held.values()))));
   }
 
   private static void play(ClusterFactory plain, ClusterFactory majority, String inMinority)

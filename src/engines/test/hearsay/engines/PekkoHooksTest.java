@@ -44,18 +44,15 @@ class PekkoHooksTest {
 
     await()
         .atMost(30, SECONDS)
-        .until(
-            () ->
-                events(FrameDelivered.class)
-                    .filter(arrived -> arrived.reception() == Reception.CHANGED)
-                    .anyMatch(
-                        arrived ->
-                            events(FrameSent.class)
-                                .filter(sent -> sent.frame().equals(arrived.frame()))
-                                .anyMatch(
-                                    sent ->
-                                        sent.message() instanceof Message.Delta
-                                            || sent.message() instanceof Message.State)));
+        .until(() ->
+            events(FrameDelivered.class)
+                .filter(arrived -> arrived.reception() == Reception.CHANGED)
+                .anyMatch(arrived ->
+                    events(FrameSent.class)
+                        .filter(sent -> sent.frame().equals(arrived.frame()))
+                        .anyMatch(sent ->
+                            sent.message() instanceof Message.Delta
+                                || sent.message() instanceof Message.State)));
     assertThat(events(JournalEvent.Warned.class)).as("nothing is heard by another way").isEmpty();
   }
 
@@ -67,10 +64,9 @@ class PekkoHooksTest {
     cluster.operate("n1", 7).join();
     await()
         .atMost(30, SECONDS)
-        .until(
-            () ->
-                events(JournalEvent.PeerChanged.class)
-                    .anyMatch(seen -> seen.state() == hearsay.engine.node.peer.PeerState.SUSPECT));
+        .until(() ->
+            events(JournalEvent.PeerChanged.class)
+                .anyMatch(seen -> seen.state() == hearsay.engine.node.peer.PeerState.SUSPECT));
     assertThat(cluster.journal().latest().node("n2").orElseThrow().shownValue()).isEqualTo(before);
 
     cluster.linkEditor().heal(ways);

@@ -90,9 +90,8 @@ public final class RootCommand implements Callable<Integer> {
     // Load only the requested command; loading all of them takes longer than starting a node.
     var named =
         COMMANDS.stream()
-            .filter(
-                command ->
-                    args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
+            .filter(command ->
+                args.length > 0 && command.getAnnotation(Command.class).name().equals(args[0]))
             .toList();
     try {
       return (named.isEmpty() ? commandLine() : commandLine(new BareRoot(), named))

@@ -65,30 +65,28 @@ final class Admission {
       opened.complete(true);
       return;
     }
-    scheduler.spawn(
-        () -> {
-          try {
-            open(settings.discovery(), isStopped);
-          } finally {
-            opened.complete(true);
-          }
-        });
+    scheduler.spawn(() -> {
+      try {
+        open(settings.discovery(), isStopped);
+      } finally {
+        opened.complete(true);
+      }
+    });
   }
 
   private void open(DiscoveryChoice choice, boolean isStopped) {
     var found = discovery.find(choice);
-    commands.run(
-        () -> {
-          if (commands.isClosed()) {
-            found.close();
-            return;
-          }
-          discovery.open(found);
-          if (isStopped) {
-            discovery.stop();
-          }
-          join(members.names());
-        });
+    commands.run(() -> {
+      if (commands.isClosed()) {
+        found.close();
+        return;
+      }
+      discovery.open(found);
+      if (isStopped) {
+        discovery.stop();
+      }
+      join(members.names());
+    });
   }
 
   /// Waits until the server, if there is one, has answered or refused every running node.

@@ -399,13 +399,12 @@ public final class Cluster implements Engine {
       throw CommandRefusal.because("refused.quorums");
     }
     ClusterSettings.checkGossip(members.gossipMode(), settings.rule(), settings.bug(), consistency);
-    commands.run(
-        () -> {
-          if (!consistency.isEventual()) {
-            membership.enableQuorums();
-          }
-          requests.setConsistency(consistency);
-        });
+    commands.run(() -> {
+      if (!consistency.isEventual()) {
+        membership.enableQuorums();
+      }
+      requests.setConsistency(consistency);
+    });
   }
 
   @Override
@@ -579,11 +578,10 @@ public final class Cluster implements Engine {
 
   @Override
   public void reactivate() throws IOException {
-    commands.change(
-        () -> {
-          retirement.undo();
-          return true;
-        });
+    commands.change(() -> {
+      retirement.undo();
+      return true;
+    });
   }
 
   /// Counts the sockets that this process has open for a directed link.
@@ -593,23 +591,21 @@ public final class Cluster implements Engine {
 
   @Override
   public void close() {
-    commands.close(
-        () -> {
-          housekeeping.close();
-          demoNodes.close();
-          discovery.close();
-          clock.close();
-          members.closeAll();
-        });
+    commands.close(() -> {
+      housekeeping.close();
+      demoNodes.close();
+      discovery.close();
+      clock.close();
+      members.closeAll();
+    });
   }
 
   private void runMaintenance() {
     matcher.settleAbandoned(scheduler.nanoTime());
-    commands.runIfOpen(
-        () -> {
-          membership.cleanUpFailed();
-          links.refreshExternal(System.nanoTime()); // external nodes always run in real time
-        });
+    commands.runIfOpen(() -> {
+      membership.cleanUpFailed();
+      links.refreshExternal(System.nanoTime()); // external nodes always run in real time
+    });
     admission.admitLate(rounds);
   }
 

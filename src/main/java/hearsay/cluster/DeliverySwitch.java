@@ -22,12 +22,11 @@ record DeliverySwitch(
   ///   arrive later are dropped.
   void toManual() {
     ClusterSettings.checkManualNodes(members.size());
-    afterSilence(
-        () -> {
-          members.waitingMessages().restartNames();
-          members.setManual(true);
-          journal.append(new JournalEvent.DeliveryChanged(true));
-        });
+    afterSilence(() -> {
+      members.waitingMessages().restartNames();
+      members.setManual(true);
+      journal.append(new JournalEvent.DeliveryChanged(true));
+    });
   }
 
   /// Changes the style of gossip between two rounds. *Manual* stays on or off.
@@ -40,11 +39,10 @@ record DeliverySwitch(
     if (now.rounds().isOn()) {
       applyGossip(mode, now.rounds().seed());
     } else if (mode.hasRounds()) {
-      afterSilence(
-          () -> {
-            members.all().stream().filter(Member::hasRestarted).forEach(members::reconnectTo);
-            applyGossip(mode, now.trackedRounds() == null ? seed : now.rounds().seed());
-          });
+      afterSilence(() -> {
+        members.all().stream().filter(Member::hasRestarted).forEach(members::reconnectTo);
+        applyGossip(mode, now.trackedRounds() == null ? seed : now.rounds().seed());
+      });
     }
   }
 
@@ -64,9 +62,8 @@ record DeliverySwitch(
     tellAll(new Event.DeliveryChanged(true));
     members
         .all()
-        .forEach(
-            it ->
-                it.offer(new Event.GossipChanged(mode, before.rounds().uselessRounds(it.name()))));
+        .forEach(it ->
+            it.offer(new Event.GossipChanged(mode, before.rounds().uselessRounds(it.name()))));
     tellAll(new Event.DeliveryChanged(holdsMessages));
     if (!mode.hasRounds()) {
       members.names().forEach(links::announceLinks);

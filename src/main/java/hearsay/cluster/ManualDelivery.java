@@ -202,9 +202,8 @@ public final class ManualDelivery {
               it,
               messages
                   .named(it.message(), it.to())
-                  .orElseThrow(
-                      () ->
-                          CommandRefusal.because("refused.manual.absent", it.message(), it.to())));
+                  .orElseThrow(() ->
+                      CommandRefusal.because("refused.manual.absent", it.message(), it.to())));
     }
     return Optional.empty();
   }
@@ -283,30 +282,29 @@ public final class ManualDelivery {
 
   private void act(Step.OnMessage move, Waiting copy) {
     var receiver = members.get(move.to());
-    commands.run(
-        () -> {
-          switch (move) {
-            case Step.Deliver _ -> {
-              requireRunning(move.to());
-              begin(move);
-              if (messages.take(copy)) {
-                if (wantsAnswer(copy)) {
-                  receiver.offer(new Event.AnswerAllowed());
-                }
-                receiver.transport().deliver(copy.id(), copy.frame());
-              }
+    commands.run(() -> {
+      switch (move) {
+        case Step.Deliver _ -> {
+          requireRunning(move.to());
+          begin(move);
+          if (messages.take(copy)) {
+            if (wantsAnswer(copy)) {
+              receiver.offer(new Event.AnswerAllowed());
             }
-            case Step.Drop _ -> {
-              begin(move);
-              messages.lose(copy, LossReason.DROPPED);
-            }
-            case Step.Duplicate _ -> {
-              requireRoom(1);
-              begin(move);
-              messages.duplicate(copy);
-            }
+            receiver.transport().deliver(copy.id(), copy.frame());
           }
-        });
+        }
+        case Step.Drop _ -> {
+          begin(move);
+          messages.lose(copy, LossReason.DROPPED);
+        }
+        case Step.Duplicate _ -> {
+          requireRoom(1);
+          begin(move);
+          messages.duplicate(copy);
+        }
+      }
+    });
     settle(receiver);
   }
 

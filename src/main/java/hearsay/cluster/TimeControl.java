@@ -44,12 +44,11 @@ public final class TimeControl {
 
   /// Sets the message delay (0 to 5 s of real time). Pending timers and deliveries are rescaled.
   public void setHopNanos(long hopNanos) {
-    commands.run(
-        () -> {
-          var pace = new Pace(hopNanos);
-          clock.setPace(pace);
-          journal.append(new JournalEvent.PaceChanged(hopNanos, pace.rate()));
-        });
+    commands.run(() -> {
+      var pace = new Pace(hopNanos);
+      clock.setPace(pace);
+      journal.append(new JournalEvent.PaceChanged(hopNanos, pace.rate()));
+    });
   }
 
   /// Suspends message delivery and timers. Nodes still accept operations while paused.
@@ -85,24 +84,20 @@ public final class TimeControl {
   /// @param onTimeout called on the clock thread if the step ends because a node stays busy
   /// @return false if the clock was not started because no update can spread and no request waits
   public boolean step(Consumer<ClusterTimeout> onTimeout) {
-    return commands.call(
-        () ->
-            runIf(
-                canPropagate(),
-                () -> stepCondition.untilStateChange(this::canPropagate, onTimeout)));
+    return commands.call(() ->
+        runIf(canPropagate(), () -> stepCondition.untilStateChange(this::canPropagate, onTimeout)));
   }
 
   /// Runs this cluster's clock for as long as the other clusters that share `together` run theirs.
   ///
   /// @return false if no update can spread in any of the clusters
   public boolean step(Lockstep together, Consumer<ClusterTimeout> onTimeout) {
-    return commands.call(
-        () ->
-            runIf(
-                together.shouldRun(),
-                () ->
-                    together.stopCondition(
-                        clock, stepCondition.untilStateChange(together::canPropagate, onTimeout))));
+    return commands.call(() ->
+        runIf(
+            together.shouldRun(),
+            () ->
+                together.stopCondition(
+                    clock, stepCondition.untilStateChange(together::canPropagate, onTimeout))));
   }
 
   private boolean runIf(boolean shouldRun, Supplier<BooleanSupplier> end) {

@@ -55,22 +55,18 @@ final class Job<T> {
   void startAfter(@Nullable Job<?> previous, Executor executor, LongSupplier nanoTime) {
     var turn = previous == null ? CompletableFuture.completedFuture(true) : previous.released;
     var _ =
-        turn.thenRun(
-            () -> {
-              beganNanos.complete(nanoTime.getAsLong());
-              executor.execute(this::run);
-            });
+        turn.thenRun(() -> {
+          beganNanos.complete(nanoTime.getAsLong());
+          executor.execute(this::run);
+        });
   }
 
   private void run() {
     try {
       var _ =
           task.call()
-              .handle(
-                  (value, failure) ->
-                      failure == null
-                          ? result.complete(value)
-                          : result.completeExceptionally(failure));
+              .handle((value, failure) ->
+                  failure == null ? result.complete(value) : result.completeExceptionally(failure));
     } catch (Throwable failure) {
       result.completeExceptionally(failure);
     }

@@ -254,11 +254,10 @@ final class Launcher {
     return listener
         .get()
         .pastLock()
-        .or(
-            () ->
-                Optional.of(clusters.abilities())
-                    .filter(it -> !it.isBuiltIn())
-                    .map(it -> TEXTS.get("continue.engine", it.name())));
+        .or(() ->
+            Optional.of(clusters.abilities())
+                .filter(it -> !it.isBuiltIn())
+                .map(it -> TEXTS.get("continue.engine", it.name())));
   }
 
   /// Makes the place shown the present, and then runs `then`. Otherwise it says why it cannot.

@@ -90,18 +90,16 @@ record Navigator(
   /// Discards what the user has improvised in an unfinished story, and then runs `then`.
   void returnToStory(Runnable then) {
     script.outline().left().ifPresent(this::returnTo);
-    queue.submit(
-        () -> {
-          var run = script.place().run();
-          var outline = script.outline();
-          if (outline.isAside() && outline.left().isEmpty()) {
-            var replaced =
-                Optional.ofNullable(run.replaced.get(run.planned()))
-                    .filter(it -> !it.isImprovised());
-            show(replaced.orElseGet(run::withoutImprovised), run.planned());
-          }
-          then.run();
-        });
+    queue.submit(() -> {
+      var run = script.place().run();
+      var outline = script.outline();
+      if (outline.isAside() && outline.left().isEmpty()) {
+        var replaced =
+            Optional.ofNullable(run.replaced.get(run.planned())).filter(it -> !it.isImprovised());
+        show(replaced.orElseGet(run::withoutImprovised), run.planned());
+      }
+      then.run();
+    });
   }
 
   /// Tells the class of a [#returnToStory], unless it has failed.

@@ -147,13 +147,11 @@ public final class Outline {
     int taken = place.taken();
     return nextScene()
         .map(it -> it.scene().presses().getFirst())
-        .or(
-            () ->
-                press()
-                    .flatMap(
-                        shown ->
-                            place.run().presses().stream()
-                                .skip(pressIndex() + (shown.taken() > taken ? 0L : 1L))
-                                .findFirst()));
+        .or(() ->
+            press()
+                .flatMap(shown ->
+                    place.run().presses().stream()
+                        .skip(pressIndex() + (shown.taken() > taken ? 0L : 1L))
+                        .findFirst()));
   }
 }

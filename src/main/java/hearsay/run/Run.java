@@ -327,11 +327,10 @@ public final class Run {
   public Optional<Place> counterpartAt(long position, long wallMillis) {
     int taken = new Place(this, position).taken();
     return counterpart()
-        .map(
-            other ->
-                position >= before(taken).position()
-                    ? other.before(taken)
-                    : other.between(taken, other.journal.positionAtWall(wallMillis)));
+        .map(other ->
+            position >= before(taken).position()
+                ? other.before(taken)
+                : other.between(taken, other.journal.positionAtWall(wallMillis)));
   }
 
   Optional<Place> counterpartAt(long position) {

@@ -186,11 +186,9 @@ public final class RunController implements AutoCloseable {
 
   /// Makes later presses wait for something that is being loaded, such as a file.
   public <T> void await(CompletableFuture<T> loading, Callback<T> callback) {
-    submit(
-        () ->
-            queue.start(
-                new Job<>(
-                    Job.Kind.ALONE, "", () -> LiveClusters.STEP_LIMIT, () -> loading, callback)));
+    submit(() ->
+        queue.start(
+            new Job<>(Job.Kind.ALONE, "", () -> LiveClusters.STEP_LIMIT, () -> loading, callback)));
   }
 
   // Steps
@@ -213,15 +211,14 @@ public final class RunController implements AutoCloseable {
           sides.holdLateLogs(false);
           return steps.run(sides);
         };
-    submitStep(
-        () -> {
-          if (script.isLive()) {
-            script.live().setExit(null);
-            start(Job.Kind.STEP, label, action, callback);
-          } else {
-            submit(() -> actInPast(label, action, callback));
-          }
-        });
+    submitStep(() -> {
+      if (script.isLive()) {
+        script.live().setExit(null);
+        start(Job.Kind.STEP, label, action, callback);
+      } else {
+        submit(() -> actInPast(label, action, callback));
+      }
+    });
   }
 
   private <T> void actInPast(
@@ -240,16 +237,15 @@ public final class RunController implements AutoCloseable {
 
   /// Runs an action on the running clusters, if there are any, whatever place is shown.
   public <T> void actLive(String label, Action<T> action, Callback<T> callback) {
-    submitStep(
-        () -> {
-          if (!engines().isEmpty()) {
-            start(
-                Job.Kind.STEP,
-                label,
-                sides -> CompletableFuture.completedFuture(action.run(sides)),
-                callback);
-          }
-        });
+    submitStep(() -> {
+      if (!engines().isEmpty()) {
+        start(
+            Job.Kind.STEP,
+            label,
+            sides -> CompletableFuture.completedFuture(action.run(sides)),
+            callback);
+      }
+    });
   }
 
   private <T> void start(
@@ -266,20 +262,19 @@ public final class RunController implements AutoCloseable {
   /// Goes on to the next words, step or scene. If there is none, it runs `atEnd`. After an
   /// improvisation, it does what [#returnToStory] does instead, and says what it has undone.
   public void next(Runnable atEnd) {
-    submit(
-        () -> {
-          var outline = script.outline();
-          if (outline.returnsAtNext()) {
-            var undone =
-                outline.left().isPresent()
-                    ? new Interlude.Return(0, List.of(), isComparingStory())
-                    : Interlude.Return.from(script.place().run(), isComparingStory());
-            returnToStory();
-            submit(() -> navigator.announce(undone));
-          } else if (!navigator.next()) {
-            atEnd.run();
-          }
-        });
+    submit(() -> {
+      var outline = script.outline();
+      if (outline.returnsAtNext()) {
+        var undone =
+            outline.left().isPresent()
+                ? new Interlude.Return(0, List.of(), isComparingStory())
+                : Interlude.Return.from(script.place().run(), isComparingStory());
+        returnToStory();
+        submit(() -> navigator.announce(undone));
+      } else if (!navigator.next()) {
+        atEnd.run();
+      }
+    });
   }
 
   /// Shows that the story has ended, until the next move or step.
@@ -305,15 +300,14 @@ public final class RunController implements AutoCloseable {
   /// Discards the improvised steps and scenes, ends a comparison, and shows where the user left the
   /// story.
   public void returnToStory() {
-    submit(
-        () -> {
-          if (isComparingStory()) {
-            launcher.endComparison();
-            navigator.returnToStory(navigator::restoreScene);
-          } else {
-            navigator.returnToStory(() -> {});
-          }
-        });
+    submit(() -> {
+      if (isComparingStory()) {
+        launcher.endComparison();
+        navigator.returnToStory(navigator::restoreScene);
+      } else {
+        navigator.returnToStory(() -> {});
+      }
+    });
   }
 
   /// Shows the start of one of the [Outline#scenes] as they are now, and discards what was
@@ -335,14 +329,13 @@ public final class RunController implements AutoCloseable {
             navigator.jump(slot, press);
           }
         };
-    submit(
-        () -> {
-          if (slot.scene().source() == null) {
-            jump.run();
-          } else {
-            navigator.returnToStory(jump);
-          }
-        });
+    submit(() -> {
+      if (slot.scene().source() == null) {
+        jump.run();
+      } else {
+        navigator.returnToStory(jump);
+      }
+    });
   }
 
   /// Shows the moment after `taken` of the steps that the run shown has taken, planned or not.
@@ -354,22 +347,19 @@ public final class RunController implements AutoCloseable {
   ///
   /// @param change may alter the gossip settings
   public void continueFrom(long position, UnaryOperator<ClusterSettings> change, Runnable done) {
-    submit(
-        () -> {
-          var run = script.live();
-          var from = new Run.Place(run, Math.min(position, run.journal().end()));
-          launcher.resume(from, change, /* isReplacing= */ false, done);
-        });
+    submit(() -> {
+      var run = script.live();
+      var from = new Run.Place(run, Math.min(position, run.journal().end()));
+      launcher.resume(from, change, /* isReplacing= */ false, done);
+    });
   }
 
   // Scenes
 
   /// Begins a scene after the place shown. A comparison goes on if it suits the setup.
   public void begin(Scene scene, Callback<Run> callback) {
-    submit(
-        () ->
-            launcher.start(
-                launcher.launch(new Slot(scene), Replay.startOf(scene), _ -> {}), callback));
+    submit(() ->
+        launcher.start(launcher.launch(new Slot(scene), Replay.startOf(scene), _ -> {}), callback));
   }
 
   /// Begins a scene without a comparison.
@@ -379,11 +369,10 @@ public final class RunController implements AutoCloseable {
 
   /// Begins a scene on another engine, without a comparison.
   public void begin(Scene scene, ClusterFactory engine, Callback<Run> callback) {
-    submit(
-        () ->
-            launcher.start(
-                new Launcher.Launch(new Slot(scene), Replay.startOf(scene), engine, null, _ -> {}),
-                callback));
+    submit(() ->
+        launcher.start(
+            new Launcher.Launch(new Slot(scene), Replay.startOf(scene), engine, null, _ -> {}),
+            callback));
   }
 
   /// Adds the scenes of a story after the place shown, and begins the first. Only a story without
@@ -397,13 +386,12 @@ public final class RunController implements AutoCloseable {
     first.story().set(lecture, scenes);
     Consumer<Run> arrange = run -> script.open(run, scenes.subList(1, scenes.size()));
     var setup = first.scene().setup();
-    submit(
-        () -> {
-          var compared = comparison().map(it -> it.mainSettings(setup)).orElse(setup);
-          boolean mayCompare =
-              !lecture.hasSceneLines() && compared.consistency().equals(setup.consistency());
-          launcher.start(launcher.launch(first, first.replay(), mayCompare, arrange), callback);
-        });
+    submit(() -> {
+      var compared = comparison().map(it -> it.mainSettings(setup)).orElse(setup);
+      boolean mayCompare =
+          !lecture.hasSceneLines() && compared.consistency().equals(setup.consistency());
+      launcher.start(launcher.launch(first, first.replay(), mayCompare, arrange), callback);
+    });
   }
 
   /// Writes all scenes of the story shown. It belongs in a press.
@@ -421,15 +409,14 @@ public final class RunController implements AutoCloseable {
           script.story().set(edited, scenes);
           script.replaceStory(slots);
         };
-    submit(
-        () -> {
-          var position = draft().positionIn(edited);
-          var scene = scenes.get(position.scene());
-          var replay = Replay.upTo(scene, scene.presses().get(position.press()));
-          boolean isSameScene = position.scene() == script.outline().index();
-          launcher.start(
-              launcher.launch(slots.get(position.scene()), replay, isSameScene, arrange), callback);
-        });
+    submit(() -> {
+      var position = draft().positionIn(edited);
+      var scene = scenes.get(position.scene());
+      var replay = Replay.upTo(scene, scene.presses().get(position.press()));
+      boolean isSameScene = position.scene() == script.outline().index();
+      launcher.start(
+          launcher.launch(slots.get(position.scene()), replay, isSameScene, arrange), callback);
+    });
   }
 
   /// Makes the scene shown the first of a new story. *Back* still leads to the earlier ones.
@@ -439,78 +426,69 @@ public final class RunController implements AutoCloseable {
 
   /// Adds a recording after the place shown, and shows it. The cluster keeps running.
   public void open(Run recording) {
-    submit(
-        () -> {
-          script.open(recording, List.of());
-          script.moveTo(recording, recording.start());
-          listener.opened();
-        });
+    submit(() -> {
+      script.open(recording, List.of());
+      script.moveTo(recording, recording.start());
+      listener.opened();
+    });
   }
 
   /// Returns from the open recordings to what was shown before, and starts a cluster if none runs.
   public void closeRecordings() {
-    submit(
-        () -> {
-          navigator.closeRecordings();
-          if (engines().isEmpty()) {
-            begin(Scene.of(settings()), launcher.reporting(() -> {}));
-          }
-        });
+    submit(() -> {
+      navigator.closeRecordings();
+      if (engines().isEmpty()) {
+        begin(Scene.of(settings()), launcher.reporting(() -> {}));
+      }
+    });
   }
 
   /// Rewinds the scene of a story. Anywhere else, it begins a scene with the current setup.
   public void startOver() {
-    submit(
-        () -> {
-          var scene = script.place().run().scene();
-          if (scene.isStory() && (scene.presses().size() > 1 || !scene.title().isEmpty())) {
-            launcher.startAgain(
-                launcher.launch(slotToRepeat(scene), Replay.startOf(scene), _ -> {}),
-                () -> listener.say(TEXTS.phrase("scene.rewound")));
-          } else {
-            // After Back, the scene shown may have another seed than the running cluster.
-            var rounds = basis().rounds();
-            var setup = rounds.isOn() ? setup().withSeed(rounds.seed()) : setup();
-            begin(Scene.of(setup), launcher.reporting(() -> {}));
-          }
-        });
+    submit(() -> {
+      var scene = script.place().run().scene();
+      if (scene.isStory() && (scene.presses().size() > 1 || !scene.title().isEmpty())) {
+        launcher.startAgain(
+            launcher.launch(slotToRepeat(scene), Replay.startOf(scene), _ -> {}),
+            () -> listener.say(TEXTS.phrase("scene.rewound")));
+      } else {
+        // After Back, the scene shown may have another seed than the running cluster.
+        var rounds = basis().rounds();
+        var setup = rounds.isOn() ? setup().withSeed(rounds.seed()) : setup();
+        begin(Scene.of(setup), launcher.reporting(() -> {}));
+      }
+    });
   }
 
   /// Plays the steps up to the place shown under another rule, or runs `otherwise` if it cannot.
   public void replayUnder(Rule rule, Runnable otherwise) {
-    submit(
-        () ->
-            replay()
-                .map(it -> it.withRule(rule))
-                .ifPresentOrElse(
-                    it ->
-                        launcher.startAgain(
-                            launcher.launch(new Slot(it.scene()), it, _ -> {}), () -> {}),
-                    otherwise));
+    submit(() ->
+        replay()
+            .map(it -> it.withRule(rule))
+            .ifPresentOrElse(
+                it ->
+                    launcher.startAgain(
+                        launcher.launch(new Slot(it.scene()), it, _ -> {}), () -> {}),
+                otherwise));
   }
 
   /// Begins a comparison. Both sides play the steps up to the place shown, and *Next* plays the
   /// rest. If no story could hold those steps, both start over.
   public void compare(Variant variant) {
-    submit(
-        () -> {
-          var setup = setup();
-          var replay =
-              replay()
-                  .filter(_ -> variant.otherEngine().isEmpty())
-                  // The quorums would apply from the start, where rounds do not allow them.
-                  .filter(
-                      it ->
-                          setup.consistency().isEventual()
-                              || !it.scene().setup().gossipMode().hasRounds())
-                  .map(it -> it.comparing(setup, variant.otherSettings(setup)))
-                  .filter(
-                      it ->
-                          it.scene().setup().rule() == setup.rule()
-                              && variant.suits(it.scene().setup()))
-                  .orElse(Replay.startOf(Scene.of(setup)));
-          startComparison(replay, variant);
-        });
+    submit(() -> {
+      var setup = setup();
+      var replay =
+          replay()
+              .filter(_ -> variant.otherEngine().isEmpty())
+              // The quorums would apply from the start, where rounds do not allow them.
+              .filter(it ->
+                  setup.consistency().isEventual() || !it.scene().setup().gossipMode().hasRounds())
+              .map(it -> it.comparing(setup, variant.otherSettings(setup)))
+              .filter(it ->
+                  it.scene().setup().rule() == setup.rule() && variant.suits(it.scene().setup()))
+              .orElse(Replay.startOf(Scene.of(setup)));
+      startComparison(replay, variant);
+    });
   }
 
   /// Begins a comparison on fresh nodes with another setup.
@@ -544,13 +522,12 @@ public final class RunController implements AutoCloseable {
   /// Stops the other side of a comparison. The main cluster keeps running, unless the comparison
   /// had changed a story's scene.
   public void endComparison() {
-    submit(
-        () -> {
-          if (comparison().isPresent()) {
-            launcher.endComparison();
-            navigator.restoreScene();
-          }
-        });
+    submit(() -> {
+      if (comparison().isPresent()) {
+        launcher.endComparison();
+        navigator.restoreScene();
+      }
+    });
   }
 
   /// Closes all clusters, including any that are starting. Any thread may call this method.

@@ -102,11 +102,10 @@ public final class StepTargets {
     }
     return first
         .thenCombine(second, (one, two) -> one.or(() -> two))
-        .whenComplete(
-            (_, _) -> {
-              catchUp(main(), begin, other, otherBegin);
-              catchUp(other, otherBegin, main(), begin);
-            });
+        .whenComplete((_, _) -> {
+          catchUp(main(), begin, other, otherBegin);
+          catchUp(other, otherBegin, main(), begin);
+        });
   }
 
   /// Gives an update the same timestamp on both sides.
@@ -149,10 +148,9 @@ public final class StepTargets {
           throw refusal("sides.setting");
       case Step.SetGossip(var mode) ->
           ClusterSettings.gossipRefusal(mode, here)
-              .ifPresent(
-                  reason -> {
-                    throw new IllegalArgumentException(reason);
-                  });
+              .ifPresent(reason -> {
+                throw new IllegalArgumentException(reason);
+              });
       case Step _ -> {}
     }
   }

@@ -105,18 +105,17 @@ final class Advice {
             .flatMap(it -> it.sources().stream())
             .map(it -> it.place().line() - 1)
             .collect(Collectors.toSet());
-    words.forEach(
-        (above, sentence) -> {
-          int index = above + 1;
-          var keyword = sentence.keyword();
-          boolean needsFullStop = hasFullStops && keyword.isSpoken() && stepLines.contains(index);
-          if (keyword.hasSentences()
-              && index < lines.size()
-              && !words.containsKey(index)
-              && LineSlips.mayEndSentence(lines.get(index), sentence.text(), needsFullStop)) {
-            warn(index + 1, "advice.sentence", Printable.shortened(lines.get(index).strip()));
-          }
-        });
+    words.forEach((above, sentence) -> {
+      int index = above + 1;
+      var keyword = sentence.keyword();
+      boolean needsFullStop = hasFullStops && keyword.isSpoken() && stepLines.contains(index);
+      if (keyword.hasSentences()
+          && index < lines.size()
+          && !words.containsKey(index)
+          && LineSlips.mayEndSentence(lines.get(index), sentence.text(), needsFullStop)) {
+        warn(index + 1, "advice.sentence", Printable.shortened(lines.get(index).strip()));
+      }
+    });
   }
 
   /// Finds a heading that stands within a scene, and so begins none.

@@ -148,10 +148,9 @@ final class LookAhead {
   /// Returns the nodes at which the steps act on a message.
   static List<String> usedBy(List<Step> steps, String message) {
     return steps.stream()
-        .filter(
-            step ->
-                (step instanceof Step.OnMessage it && it.message().equals(message))
-                    || (step instanceof Step.DeliverCopy copy && copy.message().equals(message)))
+        .filter(step ->
+            (step instanceof Step.OnMessage it && it.message().equals(message))
+                || (step instanceof Step.DeliverCopy copy && copy.message().equals(message)))
         .map(step -> step.nodes().getFirst())
         .distinct()
         .toList();

@@ -101,11 +101,8 @@ final class ShortNotation {
   /// Returns [#plain] text in lower case, except for the names of events.
   static String lowerCase(String text) {
     return Stream.of(NAME.splitWithDelimiters(text, -1))
-        .map(
-            part ->
-                NAME.matcher(part).matches()
-                    ? part
-                    : part.replace('İ', 'i').toLowerCase(Locale.ROOT))
+        .map(part ->
+            NAME.matcher(part).matches() ? part : part.replace('İ', 'i').toLowerCase(Locale.ROOT))
         .collect(Collectors.joining());
   }
 

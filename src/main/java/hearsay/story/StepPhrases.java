@@ -140,13 +140,12 @@ final class StepPhrases {
     var phrases = new LinkedHashMap<String, String>(new TreeMap<>(CONTROLS));
     for (var language : Language.ALL) {
       phrases.put(Language.in(language, () -> GossipText.round(0)), "round");
-      steps.forEach(
-          (step, notation) -> {
-            phrases.put(Language.in(language, () -> StepText.of(step)), notation);
-            if (step instanceof Step.Round) {
-              phrases.put(Language.in(language, () -> StepText.label(step)), notation);
-            }
-          });
+      steps.forEach((step, notation) -> {
+        phrases.put(Language.in(language, () -> StepText.of(step)), notation);
+        if (step instanceof Step.Round) {
+          phrases.put(Language.in(language, () -> StepText.label(step)), notation);
+        }
+      });
     }
     return phrases.entrySet().stream().map(it -> form(it.getKey(), it.getValue())).toList();
   }

@@ -123,11 +123,10 @@ final class StoryParser {
     return words.getFirst().matches("(?i)restarts?")
         && words.stream()
             .skip(1)
-            .allMatch(
-                it ->
-                    it.matches(".*[-+>:=←↔].*")
-                        || ShortNotation.isUnfinished(it, names())
-                        || it.matches("(?i)m\\d+"));
+            .allMatch(it ->
+                it.matches(".*[-+>:=←↔].*")
+                    || ShortNotation.isUnfinished(it, names())
+                    || it.matches("(?i)m\\d+"));
   }
 
   CueList cues() {
@@ -381,10 +380,9 @@ final class StoryParser {
     return names
         .node(word)
         .or(() -> id(word, maxNode))
-        .orElseThrow(
-            () ->
-                new SyntaxException(
-                    name.column(), "expected %s, found %s".formatted(known, name.describe())));
+        .orElseThrow(() ->
+            new SyntaxException(
+                name.column(), "expected %s, found %s".formatted(known, name.describe())));
   }
 
   /// Reads a word from n1 up to the limit of a story.

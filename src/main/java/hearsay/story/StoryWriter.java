@@ -129,16 +129,15 @@ public final class StoryWriter {
 
   private static boolean hasDefaultTimes(List<Step> steps, int before) {
     return IntStream.range(0, steps.size())
-        .allMatch(
-            index -> {
-              Long time = before + index + 1L;
-              return switch (steps.get(index)) {
-                case Step.Update it -> time.equals(it.timeMillis());
-                case Step.Operate it -> time.equals(it.clockMillis());
-                case Step.Together it -> time.equals(it.clockMillis());
-                case Step other -> !(other instanceof Step.SetClock);
-              };
-            });
+        .allMatch(index -> {
+          Long time = before + index + 1L;
+          return switch (steps.get(index)) {
+            case Step.Update it -> time.equals(it.timeMillis());
+            case Step.Operate it -> time.equals(it.clockMillis());
+            case Step.Together it -> time.equals(it.clockMillis());
+            case Step other -> !(other instanceof Step.SetClock);
+          };
+        });
   }
 
   /// Finds new names for the messages of `own` whose names the `later` steps give to others.
@@ -300,12 +299,10 @@ public final class StoryWriter {
       }
       keepIfWaiting(step, later, before);
     }
-    kept.forEach(
-        (to, messages) -> {
-          var receivers = to.isEmpty() ? "" : " to " + String.join(" ", to);
-          lines.add(
-              new Line(StoryParser.KEEP + " " + String.join(" ", messages) + receivers, false));
-        });
+    kept.forEach((to, messages) -> {
+      var receivers = to.isEmpty() ? "" : " to " + String.join(" ", to);
+      lines.add(new Line(StoryParser.KEEP + " " + String.join(" ", messages) + receivers, false));
+    });
     kept.clear();
   }
 

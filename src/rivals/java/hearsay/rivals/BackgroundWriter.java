@@ -10,14 +10,13 @@ final class BackgroundWriter {
 
   BackgroundWriter(Engine engine) {
     task =
-        new FutureTask<>(
-            () -> {
-              var count = 0L;
-              for (; !isStopped; count++) {
-                engine.addToMajority();
-              }
-              return count;
-            });
+        new FutureTask<>(() -> {
+          var count = 0L;
+          for (; !isStopped; count++) {
+            engine.addToMajority();
+          }
+          return count;
+        });
     Thread.ofPlatform().start(task);
   }
 

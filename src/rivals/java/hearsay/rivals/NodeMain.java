@@ -187,11 +187,10 @@ final class NodeMain {
 
   private long read() throws InterruptedException {
     var value = new long[1];
-    Waiting.until(
-        () -> {
-          value[0] = engine.read();
-          return true;
-        });
+    Waiting.until(() -> {
+      value[0] = engine.read();
+      return true;
+    });
     return value[0];
   }
 

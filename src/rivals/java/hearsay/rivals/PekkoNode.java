@@ -67,12 +67,11 @@ final class PekkoNode implements Engine {
     consistency =
         tuning == Tuning.WRITE_ALL ? new Replicator.WriteAll(LIMIT) : Replicator.writeLocal();
     var cluster = Cluster.get(system);
-    Waiting.until(
-        () ->
-            CollectionConverters.asJava(cluster.state().members()).stream()
-                    .filter(member -> member.status().equals(MemberStatus.up()))
-                    .count()
-                == place.size());
+    Waiting.until(() ->
+        CollectionConverters.asJava(cluster.state().members()).stream()
+                .filter(member -> member.status().equals(MemberStatus.up()))
+                .count()
+            == place.size());
   }
 
   @Override

@@ -16,15 +16,14 @@ final class Usage {
   /// Per process.
   static double residentMebibytes(List<NodeProcess> nodes) {
     return nodes.stream()
-        .mapToDouble(
-            node -> {
-              try {
-                var status = Files.readString(Path.of("/proc", "" + node.pid(), "status"));
-                return firstNumber(RESIDENT, status) / 1024;
-              } catch (IOException e) {
-                return Double.NaN;
-              }
-            })
+        .mapToDouble(node -> {
+          try {
+            var status = Files.readString(Path.of("/proc", "" + node.pid(), "status"));
+            return firstNumber(RESIDENT, status) / 1024;
+          } catch (IOException e) {
+            return Double.NaN;
+          }
+        })
         .average()
         .orElse(Double.NaN);
   }

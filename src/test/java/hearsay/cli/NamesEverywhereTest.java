@@ -60,11 +60,10 @@ class NamesEverywhereTest {
 
   @Test
   void theWindowUsesTheNamesUntilARunWithoutThemFollows() {
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
-          lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
+      lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
+    });
     STORIES.forEach(story -> present(NAMES + story));
     assertThat(found("Ayşe")).isNotEmpty();
     assertThat(found("n[123]")).isEmpty();
@@ -203,15 +202,14 @@ class NamesEverywhereTest {
   }
 
   private void look(Runnable change) {
-    lab.run(
-        () -> {
-          change.run();
-          lab.viewModel().pulse(System.nanoTime());
-          var root = lab.stage().getScene().getRoot();
-          root.applyCss();
-          root.layout();
-          read(root);
-        });
+    lab.run(() -> {
+      change.run();
+      lab.viewModel().pulse(System.nanoTime());
+      var root = lab.stage().getScene().getRoot();
+      root.applyCss();
+      root.layout();
+      read(root);
+    });
   }
 
   private void readMenus() {

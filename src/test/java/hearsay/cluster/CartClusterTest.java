@@ -78,10 +78,9 @@ class CartClusterTest {
     awaitItems(cluster, EGGS, BREAD);
     assertThat(cluster.state("n3").history().size()).as("n1 has two replica IDs").isEqualTo(3);
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(Verdict.of(cluster.journal().latest()))
-                    .isEqualTo(new Verdict.CartConverged(4, Set.of(EGGS, BREAD))));
+        .untilAsserted(() ->
+            assertThat(Verdict.of(cluster.journal().latest()))
+                .isEqualTo(new Verdict.CartConverged(4, Set.of(EGGS, BREAD))));
   }
 
   @Test
@@ -234,11 +233,10 @@ class CartClusterTest {
       socket.getOutputStream().write(Codec.encode(new Frame(sender, push)));
 
       eventually()
-          .until(
-              () ->
-                  events(cluster, JournalEvent.FrameDelivered.class)
-                      .filter(delivered -> delivered.link().from().equals(sender.toString()))
-                      .anyMatch(delivered -> delivered.reception() == Reception.IGNORED));
+          .until(() ->
+              events(cluster, JournalEvent.FrameDelivered.class)
+                  .filter(delivered -> delivered.link().from().equals(sender.toString()))
+                  .anyMatch(delivered -> delivered.reception() == Reception.IGNORED));
     }
     assertThat(cluster.journal().latest().nodes()).containsOnlyKeys("n1", "n2");
     assertThat(cluster.state("n1").version()).isZero();
@@ -265,14 +263,13 @@ class CartClusterTest {
   /// Waits until all nodes have the same state in the journal, with exactly these items.
   private static void awaitItems(Cluster cluster, Item... items) {
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        cluster.journal().latest().nodes().values().stream()
-                            .map(node -> (CartState) node.state())
-                            .distinct())
-                    .singleElement()
-                    .extracting(CartState::items)
-                    .isEqualTo(Set.of(items)));
+        .untilAsserted(() ->
+            assertThat(
+                    cluster.journal().latest().nodes().values().stream()
+                        .map(node -> (CartState) node.state())
+                        .distinct())
+                .singleElement()
+                .extracting(CartState::items)
+                .isEqualTo(Set.of(items)));
   }
 }

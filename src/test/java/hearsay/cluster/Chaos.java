@@ -70,9 +70,8 @@ final class Chaos {
         cluster.operateConcurrently(
             up.stream()
                 .collect(Collectors.toMap(node -> node, node -> Operation.of(amounts.get(node)))));
-    amounts.forEach(
-        (node, amount) ->
-            asked.add(new Asked(actor(node), amount, outcomes.thenApply(all -> all.get(node)))));
+    amounts.forEach((node, amount) ->
+        asked.add(new Asked(actor(node), amount, outcomes.thenApply(all -> all.get(node)))));
   }
 
   private void cut() {
@@ -165,17 +164,15 @@ final class Chaos {
     assertThat(states).hasSize(1);
     var most = tallies(asked);
     acknowledged()
-        .forEach(
-            (actor, tally) ->
-                assertThat(agreed().tally(actor).covers(tally))
-                    .as("%s of %s is acknowledged", tally, actor)
-                    .isTrue());
+        .forEach((actor, tally) ->
+            assertThat(agreed().tally(actor).covers(tally))
+                .as("%s of %s is acknowledged", tally, actor)
+                .isTrue());
     agreed()
-        .forEach(
-            (actor, tally) ->
-                assertThat(most.getOrDefault(actor, Tally.ZERO).covers(tally))
-                    .as("%s of %s was asked for", tally, actor)
-                    .isTrue());
+        .forEach((actor, tally) ->
+            assertThat(most.getOrDefault(actor, Tally.ZERO).covers(tally))
+                .as("%s of %s was asked for", tally, actor)
+                .isTrue());
   }
 
   /// Of a crashed incarnation, all know at least what any survivor had heard by then, and at most
@@ -198,24 +195,20 @@ final class Chaos {
       return new Verdict.Converged(running(cluster).size(), agreed().value());
     }
     var held = new TreeMap<String, Tally>();
-    missing.forEach(
-        (actor, lack) ->
-            bestHolder(actor)
-                .ifPresent(
-                    node ->
-                        held.merge(
-                            node, minus(tally(node, actor), agreed().tally(actor)), Chaos::plus)));
+    missing.forEach((actor, lack) ->
+        bestHolder(actor)
+            .ifPresent(node ->
+                held.merge(node, minus(tally(node, actor), agreed().tally(actor)), Chaos::plus)));
     var lost = new TreeMap<String, Tally>();
-    missing.forEach(
-        (actor, lack) -> {
-          var found =
-              bestHolder(actor)
-                  .map(node -> minus(tally(node, actor), agreed().tally(actor)))
-                  .orElse(Tally.ZERO);
-          if (!found.equals(lack)) {
-            lost.merge(actor.name(), minus(lack, found), Chaos::plus);
-          }
-        });
+    missing.forEach((actor, lack) -> {
+      var found =
+          bestHolder(actor)
+              .map(node -> minus(tally(node, actor), agreed().tally(actor)))
+              .orElse(Tally.ZERO);
+      if (!found.equals(lack)) {
+        lost.merge(actor.name(), minus(lack, found), Chaos::plus);
+      }
+    });
     return held.isEmpty()
         ? new Verdict.LostWithCrash(lost)
         : new Verdict.HeldOnlyByCrashed(held, lost);
@@ -244,13 +237,12 @@ final class Chaos {
   private Map<ActorId, Tally> missing() {
     var missing = new TreeMap<ActorId, Tally>();
     acknowledged()
-        .forEach(
-            (actor, tally) -> {
-              var lack = minus(tally, agreed().tally(actor));
-              if (size(lack) > 0) {
-                missing.put(actor, lack);
-              }
-            });
+        .forEach((actor, tally) -> {
+          var lack = minus(tally, agreed().tally(actor));
+          if (size(lack) > 0) {
+            missing.put(actor, lack);
+          }
+        });
     return missing;
   }
 

@@ -66,12 +66,11 @@ class ClusterDiscoveryTest {
     assertThat(discovery().isRunning()).isTrue();
     assertThat(discovery().note()).isEqualTo(Detail.NONE);
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(events(cluster, JournalEvent.DiscoveryContacted.class))
-                    .filteredOn(contact -> contact.request() == JournalEvent.DiscoveryRequest.PEERS)
-                    .extracting(JournalEvent.DiscoveryContacted::node)
-                    .contains("n1", "n2", "n3"));
+        .untilAsserted(() ->
+            assertThat(events(cluster, JournalEvent.DiscoveryContacted.class))
+                .filteredOn(contact -> contact.request() == JournalEvent.DiscoveryRequest.PEERS)
+                .extracting(JournalEvent.DiscoveryContacted::node)
+                .contains("n1", "n2", "n3"));
     assertThat(now().nodes()).hasSize(3);
   }
 
@@ -128,15 +127,13 @@ class ClusterDiscoveryTest {
       awaitRegistered(3);
       // By the third heartbeat any node of the former cluster would have registered again.
       eventually()
-          .until(
-              () ->
-                  events(cluster, JournalEvent.DiscoveryContacted.class)
-                          .filter(contact -> contact.node().equals("n1"))
-                          .filter(
-                              contact ->
-                                  contact.request() == JournalEvent.DiscoveryRequest.HEARTBEAT)
-                          .count()
-                      >= 3);
+          .until(() ->
+              events(cluster, JournalEvent.DiscoveryContacted.class)
+                      .filter(contact -> contact.node().equals("n1"))
+                      .filter(
+                          contact -> contact.request() == JournalEvent.DiscoveryRequest.HEARTBEAT)
+                      .count()
+                  >= 3);
       assertThat(discovery().note()).isEqualTo(Detail.NONE);
       assertThat(now().nodes()).hasSize(3);
       assertThatIOException().isThrownBy(former::reactivate);
@@ -215,14 +212,12 @@ class ClusterDiscoveryTest {
           .isEqualTo(Detail.of("discovery.crashed"));
       assertThat(discovery().contacts()).doesNotContainKey("n3");
       eventually()
-          .until(
-              () ->
-                  events(cluster, JournalEvent.DiscoveryContacted.class)
-                      .anyMatch(
-                          contact ->
-                              contact.node().equals("n3")
-                                  && contact.request() == JournalEvent.DiscoveryRequest.DEREGISTER
-                                  && contact.isOk()));
+          .until(() ->
+              events(cluster, JournalEvent.DiscoveryContacted.class)
+                  .anyMatch(contact ->
+                      contact.node().equals("n3")
+                          && contact.request() == JournalEvent.DiscoveryRequest.DEREGISTER
+                          && contact.isOk()));
       eventually().until(() -> server.registrations() == 1);
 
       cluster.restart("n2");
@@ -276,12 +271,11 @@ class ClusterDiscoveryTest {
     cluster = Clusters.start(1);
 
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                Cluster.start(
-                    Clusters.settings(1)
-                        .withListenConfig(
-                            new ListenConfig("192.0.2.1", null, ListenConfig.LOOPBACK.name()))))
+        .isThrownBy(() ->
+            Cluster.start(
+                Clusters.settings(1)
+                    .withListenConfig(
+                        new ListenConfig("192.0.2.1", null, ListenConfig.LOOPBACK.name()))))
         .withMessageStartingWith("can't listen on 192.0.2.1:");
   }
 
@@ -291,11 +285,10 @@ class ClusterDiscoveryTest {
     start(1, new DiscoveryChoice.External(URI.create("http://[::ffff:127.0.0.1]:9")));
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(events(cluster, JournalEvent.Warned.class))
-                    .singleElement()
-                    .isEqualTo(new JournalEvent.Warned("", Detail.of("loopback.only"))));
+        .untilAsserted(() ->
+            assertThat(events(cluster, JournalEvent.Warned.class))
+                .singleElement()
+                .isEqualTo(new JournalEvent.Warned("", Detail.of("loopback.only"))));
   }
 
   private static DiscoveryServer elsewhere() throws IOException {
@@ -311,14 +304,12 @@ class ClusterDiscoveryTest {
     awaitConverged(cluster, 1);
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(discovery().contacts().values())
-                    .anySatisfy(
-                        contact -> {
-                          assertThat(contact.isOk()).isFalse();
-                          assertThat(contact.detail()).matches(it -> it.hasKey("discovery.failed"));
-                        }));
+        .untilAsserted(() ->
+            assertThat(discovery().contacts().values())
+                .anySatisfy(contact -> {
+                  assertThat(contact.isOk()).isFalse();
+                  assertThat(contact.detail()).matches(it -> it.hasKey("discovery.failed"));
+                }));
     assertThat(discovery().registeredNodes()).isEmpty();
   }
 }

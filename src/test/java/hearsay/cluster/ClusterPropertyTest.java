@@ -51,12 +51,10 @@ class ClusterPropertyTest {
       cluster.linkEditor().healAll();
 
       eventually()
-          .untilAsserted(
-              () -> {
-                chaos.assertAllAgree();
-                assertThat(Verdict.of(cluster.journal().latest()))
-                    .isEqualTo(chaos.expectedVerdict());
-              });
+          .untilAsserted(() -> {
+            chaos.assertAllAgree();
+            assertThat(Verdict.of(cluster.journal().latest())).isEqualTo(chaos.expectedVerdict());
+          });
       chaos.assertExact();
       assertThat(running(cluster)).isNotEmpty();
     }
@@ -94,14 +92,13 @@ class ClusterPropertyTest {
       cluster.linkEditor().healAll();
 
       eventually()
-          .untilAsserted(
-              () -> {
-                chaos.assertNothingLost();
-                assertThat(Verdict.of(cluster.journal().latest()))
-                    .isEqualTo(
-                        new Verdict.Converged(
-                            cluster.nodes().size(), cluster.state("n1").asCounter().value()));
-              });
+          .untilAsserted(() -> {
+            chaos.assertNothingLost();
+            assertThat(Verdict.of(cluster.journal().latest()))
+                .isEqualTo(
+                    new Verdict.Converged(
+                        cluster.nodes().size(), cluster.state("n1").asCounter().value()));
+          });
     }
     eventually().untilAsserted(() -> assertThat(openFlights(cluster)).isEmpty());
   }

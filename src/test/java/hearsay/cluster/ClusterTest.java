@@ -47,10 +47,9 @@ class ClusterTest {
 
       eventually().until(() -> value(cluster, "n2") == 3 && value(cluster, "n3") == 4);
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(Verdict.of(cluster.journal().latest()))
-                      .isInstanceOf(Verdict.Partitioned.class));
+          .untilAsserted(() ->
+              assertThat(Verdict.of(cluster.journal().latest()))
+                  .isInstanceOf(Verdict.Partitioned.class));
 
       cluster.linkEditor().healAll();
 
@@ -206,10 +205,9 @@ class ClusterTest {
       assertThat(outcomes.values()).hasSize(2).hasOnlyElementsOfType(Outcome.Acknowledged.class);
       awaitValue(cluster, 1);
       eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(Verdict.of(cluster.journal().latest()))
-                      .isInstanceOf(Verdict.AgreeButWrong.class));
+          .untilAsserted(() ->
+              assertThat(Verdict.of(cluster.journal().latest()))
+                  .isInstanceOf(Verdict.AgreeButWrong.class));
       assertThat(
               events(cluster, JournalEvent.OperationClicked.class)
                   .map(JournalEvent.OperationClicked::batch)

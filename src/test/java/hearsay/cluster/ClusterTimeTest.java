@@ -82,10 +82,9 @@ class ClusterTimeTest {
       cluster.time().pause();
       cluster.operate("n1", 1).join();
       eventually()
-          .until(
-              () ->
-                  events(cluster, JournalEvent.FrameHeld.class)
-                      .anyMatch(held -> held.kind() == MessageKind.DELTA));
+          .until(() ->
+              events(cluster, JournalEvent.FrameHeld.class)
+                  .anyMatch(held -> held.kind() == MessageKind.DELTA));
       cluster.crash("n1");
 
       assertThat(cluster.time().step(Clusters::unexpected)).isTrue();
@@ -135,9 +134,8 @@ class ClusterTimeTest {
 
       var pauses =
           events(cluster, JournalEvent.class)
-              .filter(
-                  event ->
-                      event instanceof JournalEvent.Paused || event instanceof JournalEvent.Resumed)
+              .filter(event ->
+                  event instanceof JournalEvent.Paused || event instanceof JournalEvent.Resumed)
               .toList();
       for (var i = 1; i < pauses.size(); i++) {
         assertThat(pauses.get(i)).isNotEqualTo(pauses.get(i - 1));
@@ -150,12 +148,11 @@ class ClusterTimeTest {
     try (var cluster = Clusters.start(6)) {
       var isDone = new AtomicBoolean();
       var crowd =
-          Thread.startVirtualThread(
-              () -> {
-                for (var i = 0; !isDone.get(); i++) {
-                  cluster.operate("n" + (1 + i % 6), 1).join();
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            for (var i = 0; !isDone.get(); i++) {
+              cluster.operate("n" + (1 + i % 6), 1).join();
+            }
+          });
       for (var i = 0; i < 200; i++) {
         cluster.time().pause();
         cluster.operate("n1", 1).join();

@@ -51,20 +51,18 @@ public final class Clusters {
 
   public static void awaitValue(Cluster cluster, long value) {
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(running(cluster))
-                    .allSatisfy(node -> assertThat(value(cluster, node)).isEqualTo(value)));
+        .untilAsserted(() ->
+            assertThat(running(cluster))
+                .allSatisfy(node -> assertThat(value(cluster, node)).isEqualTo(value)));
   }
 
   public static void awaitConverged(Cluster cluster, long value) {
     awaitValue(cluster, value);
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(Verdict.of(cluster.journal().latest()))
-                    .isEqualTo(
-                        new Verdict.Converged(running(cluster).size(), BigInteger.valueOf(value))));
+        .untilAsserted(() ->
+            assertThat(Verdict.of(cluster.journal().latest()))
+                .isEqualTo(
+                    new Verdict.Converged(running(cluster).size(), BigInteger.valueOf(value))));
   }
 
   /// Handles the timeout of a step that should not have one. The clock logs the error.

@@ -85,11 +85,10 @@ class CustomClusterTest {
     cluster.operateConcurrently(Map.of("n1", Operation.of(1), "n2", Operation.of(10))).join();
 
     eventually()
-        .until(
-            () ->
-                Verdict.of(cluster.journal().latest()) instanceof Verdict.AgreeButWrong wrong
-                    && wrong.value().intValue() == 10
-                    && wrong.acknowledged().intValue() == 11);
+        .until(() ->
+            Verdict.of(cluster.journal().latest()) instanceof Verdict.AgreeButWrong wrong
+                && wrong.value().intValue() == 10
+                && wrong.acknowledged().intValue() == 11);
   }
 
   @Test
@@ -101,10 +100,9 @@ class CustomClusterTest {
     cluster.operate("n2", new Operation.Add(Item.EGGS)).join();
 
     eventually()
-        .until(
-            () ->
-                Verdict.of(cluster.journal().latest())
-                    .equals(new Verdict.CartConverged(3, Set.of(Item.EGGS))));
+        .until(() ->
+            Verdict.of(cluster.journal().latest())
+                .equals(new Verdict.CartConverged(3, Set.of(Item.EGGS))));
   }
 
   @Test
@@ -211,20 +209,17 @@ class CustomClusterTest {
     isDead.set(true);
     cluster.addNode();
     eventually()
-        .until(
-            () -> {
-              cluster.nodes().forEach(cluster::runRound);
-              return cluster.nodes().stream()
-                  .allMatch(
-                      node ->
-                          events(cluster, JournalEvent.FrameDelivered.class)
-                                  .filter(
-                                      frame ->
-                                          frame.link().to().equals(node)
-                                              && frame.reason().equals(exit.detail()))
-                                  .count()
-                              >= 3);
-            });
+        .until(() -> {
+          cluster.nodes().forEach(cluster::runRound);
+          return cluster.nodes().stream()
+              .allMatch(node ->
+                  events(cluster, JournalEvent.FrameDelivered.class)
+                          .filter(frame ->
+                              frame.link().to().equals(node)
+                                  && frame.reason().equals(exit.detail()))
+                          .count()
+                      >= 3);
+        });
 
     assertThat(events(cluster, JournalEvent.RuleFailed.class))
         .extracting(JournalEvent.RuleFailed::node)

@@ -156,10 +156,9 @@ class DetourTest {
     pass(100);
 
     assertThat(cluster.journal().read(begin, Integer.MAX_VALUE))
-        .filteredOn(
-            it ->
-                it.event() instanceof JournalEvent.FrameSent sent
-                    && sent.message().kind() == MessageKind.GRAFT)
+        .filteredOn(it ->
+            it.event() instanceof JournalEvent.FrameSent sent
+                && sent.message().kind() == MessageKind.GRAFT)
         .hasSizeLessThanOrEqualTo(nodes);
   }
 }

@@ -77,13 +77,10 @@ class EncryptedClusterTest {
       cluster.operate("n1", 3).join();
 
       Clusters.eventually()
-          .until(
-              () ->
-                  cluster.journal().latest().nodes().values().stream()
-                      .anyMatch(
-                          node ->
-                              node.isExternal()
-                                  && node.shownValue().equals(BigInteger.valueOf(3))));
+          .until(() ->
+              cluster.journal().latest().nodes().values().stream()
+                  .anyMatch(node ->
+                      node.isExternal() && node.shownValue().equals(BigInteger.valueOf(3))));
     }
   }
 }

@@ -119,11 +119,10 @@ class FrameStepsTest {
     cluster.crash("n2");
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(events(cluster, JournalEvent.FrameLost.class))
-                    .extracting(JournalEvent.FrameLost::frame)
-                    .contains(copy));
+        .untilAsserted(() ->
+            assertThat(events(cluster, JournalEvent.FrameLost.class))
+                .extracting(JournalEvent.FrameLost::frame)
+                .contains(copy));
     assertThat(openFlights(cluster)).isEmpty();
   }
 
@@ -135,10 +134,9 @@ class FrameStepsTest {
       stranger.say(cluster.address("n1"), said);
       var link = new Link(stranger.name(), "n1");
       eventually()
-          .until(
-              () ->
-                  events(cluster, JournalEvent.FrameHeld.class)
-                      .anyMatch(held -> held.link().equals(link)));
+          .until(() ->
+              events(cluster, JournalEvent.FrameHeld.class)
+                  .anyMatch(held -> held.link().equals(link)));
       var frame =
           cluster.journal().latest().flights().values().stream()
               .filter(flight -> flight.link().equals(link))

@@ -283,10 +283,9 @@ class ManualDeliveryTest {
   private InFlightMessage moving(String to) {
     var link = new Link("n1", to);
     Clusters.eventually()
-        .until(
-            () ->
-                Clusters.events(cluster, JournalEvent.FrameHeld.class)
-                    .anyMatch(it -> it.link().equals(link) && it.kind() == MessageKind.DELTA));
+        .until(() ->
+            Clusters.events(cluster, JournalEvent.FrameHeld.class)
+                .anyMatch(it -> it.link().equals(link) && it.kind() == MessageKind.DELTA));
     return cluster.journal().latest().flights().values().stream()
         .filter(it -> it.link().equals(link) && it.message().kind() == MessageKind.DELTA)
         .findFirst()

@@ -110,12 +110,11 @@ class NewcomerTest {
 
     var started = last(it -> it instanceof JournalEvent.NodeStarted);
     var listed =
-        last(
-            it ->
-                it instanceof JournalEvent.DiscoveryContacted(var node, var request, var isOk, _)
-                    && node.equals("n3")
-                    && request == JournalEvent.DiscoveryRequest.PEERS
-                    && isOk);
+        last(it ->
+            it instanceof JournalEvent.DiscoveryContacted(var node, var request, var isOk, _)
+                && node.equals("n3")
+                && request == JournalEvent.DiscoveryRequest.PEERS
+                && isOk);
     var linked = last(it -> it instanceof JournalEvent.TopologyChanged);
     assertThat(listed.atNanos() - started.atNanos()).isGreaterThanOrEqualTo(HOP_NANOS);
     assertThat(linked.atNanos() - listed.atNanos()).isGreaterThanOrEqualTo(HOP_NANOS);

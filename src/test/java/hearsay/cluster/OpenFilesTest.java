@@ -53,20 +53,18 @@ class OpenFilesTest {
 
   @Test
   void macOsIsNotAdvisedToRaiseItsLimit() {
-    OperatingSystem.MAC.simulate(
-        () ->
-            assertThatThrownBy(() -> OpenFiles.check(17_200, 10_240))
-                .hasMessageContainingAll("17,200", "10,240")
-                .hasMessageNotContaining("ulimit"));
+    OperatingSystem.MAC.simulate(() ->
+        assertThatThrownBy(() -> OpenFiles.check(17_200, 10_240))
+            .hasMessageContainingAll("17,200", "10,240")
+            .hasMessageNotContaining("ulimit"));
   }
 
   @Test
   void whoIsAllowedTooFewLearnsHowManyAreNeeded() {
-    OperatingSystem.LINUX.simulate(
-        () ->
-            assertThatThrownBy(() -> OpenFiles.check(17_200, 4_096))
-                .isInstanceOf(IOException.class)
-                .hasMessageContainingAll("17,200", "4,096", "ulimit -n 17200"));
+    OperatingSystem.LINUX.simulate(() ->
+        assertThatThrownBy(() -> OpenFiles.check(17_200, 4_096))
+            .isInstanceOf(IOException.class)
+            .hasMessageContainingAll("17,200", "4,096", "ulimit -n 17200"));
     assertThatCode(() -> OpenFiles.check(4_096, 4_096)).doesNotThrowAnyException();
   }
 

@@ -84,9 +84,8 @@ class OperationClusterTest {
       cluster.crash("n2");
       // Until n1 has noticed the crash, it would write the next operation to the old socket.
       eventually()
-          .until(
-              () ->
-                  cluster.journal().latest().links().get(new Link("n1", "n2")).openSockets() == 0);
+          .until(() ->
+              cluster.journal().latest().links().get(new Link("n1", "n2")).openSockets() == 0);
       cluster.restart("n2");
       cluster.linkEditor().healAll();
 

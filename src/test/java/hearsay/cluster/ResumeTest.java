@@ -171,10 +171,9 @@ class ResumeTest {
     int count = (int) past.end();
     long shiftMillis = journal.originMillis() - past.originMillis();
     assertThat(journal.read(0, count))
-        .map(
-            it ->
-                new JournalEntry(
-                    it.position(), it.atNanos(), it.wallMillis() - shiftMillis, it.event()))
+        .map(it ->
+            new JournalEntry(
+                it.position(), it.atNanos(), it.wallMillis() - shiftMillis, it.event()))
         .isEqualTo(past.read(0, count));
     assertThat(journal.entry(count).event()).isInstanceOf(JournalEvent.Continued.class);
     assertThat(journal.read(count + 1, Integer.MAX_VALUE))
@@ -264,16 +263,14 @@ class ResumeTest {
     StepRunner.perform(
         source, isWrite ? new Step.Operate("n1", Operation.of(1), null) : new Step.Read("n1"));
     eventually()
-        .until(
-            () ->
-                events(source, JournalEvent.RequestProgressed.class)
-                    .anyMatch(it -> it.request().answers() == 2));
+        .until(() ->
+            events(source, JournalEvent.RequestProgressed.class)
+                .anyMatch(it -> it.request().answers() == 2));
     var progress =
         Clusters.entries(source).stream()
-            .filter(
-                it ->
-                    it.event() instanceof JournalEvent.RequestProgressed(var request)
-                        && request.answers() == 2)
+            .filter(it ->
+                it.event() instanceof JournalEvent.RequestProgressed(var request)
+                    && request.answers() == 2)
             .findFirst()
             .orElseThrow();
 
@@ -285,14 +282,13 @@ class ResumeTest {
     next.linkEditor().heal(both("n1", "n3"));
     next.time().pause();
     eventually()
-        .until(
-            () -> {
-              if (next.journal().latest().flights().values().stream()
-                  .anyMatch(it -> it.message().kind().isQuorum())) {
-                next.journal().latest().flights().keySet().forEach(next.manual()::deliver);
-              }
-              return next.journal().latest().requests().open().isEmpty();
-            });
+        .until(() -> {
+          if (next.journal().latest().flights().values().stream()
+              .anyMatch(it -> it.message().kind().isQuorum())) {
+            next.journal().latest().flights().keySet().forEach(next.manual()::deliver);
+          }
+          return next.journal().latest().requests().open().isEmpty();
+        });
 
     assertThat(next.journal().latest().requests().latest("n1").orElseThrow().status())
         .isEqualTo(ClientRequest.Status.CONFIRMED);
@@ -359,10 +355,8 @@ class ResumeTest {
     source.time().pause();
     click(source, "n1", 1);
     eventually()
-        .until(
-            () ->
-                source.journal().latest().flights().keySet().stream()
-                    .anyMatch(source.manual()::hold));
+        .until(() ->
+            source.journal().latest().flights().keySet().stream().anyMatch(source.manual()::hold));
 
     var next = resumed(source);
     next.manual().play(new Step.Deliver("m1", "n2"));

@@ -52,10 +52,9 @@ class RoundsAndExternalNodesTest {
     var sender = PeerAddress.parse(ClusterSettings.LOOPBACK + ":" + listener.getLocalPort());
     socket.getOutputStream().write(Codec.encode(new Frame(sender, message)));
     Clusters.eventually()
-        .until(
-            () ->
-                cluster.journal().read(0, Integer.MAX_VALUE).stream()
-                    .anyMatch(it -> effect.isInstance(it.event())));
+        .until(() ->
+            cluster.journal().read(0, Integer.MAX_VALUE).stream()
+                .anyMatch(it -> effect.isInstance(it.event())));
   }
 
   @Test

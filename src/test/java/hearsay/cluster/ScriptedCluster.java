@@ -138,12 +138,11 @@ final class ScriptedCluster {
 
   void restart(String node) {
     start(node, addressesCount());
-    each(
-        other -> {
-          if (!other.name().equals(node) && !cut.contains(new Link(other.name(), node))) {
-            step(other, new Event.LinkOpened(address(node)), null);
-          }
-        });
+    each(other -> {
+      if (!other.name().equals(node) && !cut.contains(new Link(other.name(), node))) {
+        step(other, new Event.LinkOpened(address(node)), null);
+      }
+    });
   }
 
   private int addressesCount() {

@@ -86,10 +86,9 @@ class StartupTest {
 
   private List<JournalEntry> messagesOf(String node, long position) {
     return since(position).stream()
-        .filter(
-            it ->
-                it.event() instanceof JournalEvent.FrameSent sent
-                    && (sent.link().from().equals(node) || sent.link().to().equals(node)))
+        .filter(it ->
+            it.event() instanceof JournalEvent.FrameSent sent
+                && (sent.link().from().equals(node) || sent.link().to().equals(node)))
         .toList();
   }
 

@@ -130,14 +130,12 @@ class StepRunnerTest {
       cluster.time().pause();
       cluster.operate("n1", 1).join();
       Clusters.eventually()
-          .until(
-              () ->
-                  cluster.journal().latest().flights().values().stream()
-                      .filter(cluster.journal().latest()::wouldChangeReceiver)
-                      .anyMatch(
-                          it ->
-                              Clusters.events(cluster, JournalEvent.FrameHeld.class)
-                                  .anyMatch(held -> held.frame().equals(it.frame()))));
+          .until(() ->
+              cluster.journal().latest().flights().values().stream()
+                  .filter(cluster.journal().latest()::wouldChangeReceiver)
+                  .anyMatch(it ->
+                      Clusters.events(cluster, JournalEvent.FrameHeld.class)
+                          .anyMatch(held -> held.frame().equals(it.frame()))));
 
       assertJournalled(cluster, step, effect);
     }

@@ -100,9 +100,8 @@ class ManualTest {
   /// Derives anchors from headings in the same way as GitHub.
   private static List<String> anchors(Path page) throws IOException {
     return find("(?m)^#+ (.+)", prose(page)).stream()
-        .map(
-            title ->
-                title.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-'))
+        .map(title ->
+            title.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-'))
         .toList();
   }
 

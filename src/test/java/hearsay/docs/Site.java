@@ -231,14 +231,13 @@ public final class Site {
     tags.add(meta("og:description", teaser.sentence()));
     // Twitter takes the rest from the Open Graph tags.
     tags.add(meta("twitter:card", address.isPresent() ? "summary_large_image" : "summary"));
-    address.ifPresent(
-        site -> {
-          tags.add(meta("og:url", site + page));
-          tags.add(meta("og:image", site + teaser.id() + ".png"));
-          tags.add(meta("og:image:width", String.valueOf(WIDTH)));
-          tags.add(meta("og:image:height", String.valueOf(HEIGHT)));
-          tags.add(meta("og:image:alt", teaser.picture()));
-        });
+    address.ifPresent(site -> {
+      tags.add(meta("og:url", site + page));
+      tags.add(meta("og:image", site + teaser.id() + ".png"));
+      tags.add(meta("og:image:width", String.valueOf(WIDTH)));
+      tags.add(meta("og:image:height", String.valueOf(HEIGHT)));
+      tags.add(meta("og:image:alt", teaser.picture()));
+    });
     return String.join("\n", tags);
   }
 
@@ -249,14 +248,13 @@ public final class Site {
     return picture(Teaser.FRONT)
         + "<p>%s</p>\n".formatted(escaped(question.text()))
         + question.choices().stream()
-            .map(
-                it ->
-                    "<details><summary>%s</summary><p><b>%s</b> %s %s</p></details>"
-                        .formatted(
-                            escaped(it.text()),
-                            it.isRight() ? "Right." : "Wrong.",
-                            escaped(it.why()),
-                            it.isRight() ? offer : ""))
+            .map(it ->
+                "<details><summary>%s</summary><p><b>%s</b> %s %s</p></details>"
+                    .formatted(
+                        escaped(it.text()),
+                        it.isRight() ? "Right." : "Wrong.",
+                        escaped(it.why()),
+                        it.isRight() ? offer : ""))
             .collect(joining("\n"));
   }
 
@@ -302,11 +300,10 @@ public final class Site {
     for (var system : SYSTEMS) {
       project.stream()
           .filter(it -> it.endsWith(system.getKey()))
-          .forEach(
-              it ->
-                  links.add(
-                      link(it, "Download for " + system.getValue())
-                          .replace("<a ", "<a class=\"download\" ")));
+          .forEach(it ->
+              links.add(
+                  link(it, "Download for " + system.getValue())
+                      .replace("<a ", "<a class=\"download\" ")));
     }
     var repository = project.getFirst();
     var manual = repository + "/blob/HEAD/docs/";

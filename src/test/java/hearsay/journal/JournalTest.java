@@ -211,16 +211,14 @@ class JournalTest {
     var written = new CountDownLatch(writers);
     var threads =
         IntStream.range(0, writers)
-            .mapToObj(
-                writer ->
-                    Thread.ofVirtual()
-                        .unstarted(
-                            () -> {
-                              for (int i = 0; i < each; i++) {
-                                journal.append(ANYTHING);
-                              }
-                              written.countDown();
-                            }))
+            .mapToObj(writer ->
+                Thread.ofVirtual()
+                    .unstarted(() -> {
+                      for (int i = 0; i < each; i++) {
+                        journal.append(ANYTHING);
+                      }
+                      written.countDown();
+                    }))
             .toList();
     threads.forEach(thread -> thread.setUncaughtExceptionHandler((t, e) -> failures.add(e)));
     threads.forEach(Thread::start);

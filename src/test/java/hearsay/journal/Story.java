@@ -319,13 +319,12 @@ public final class Story {
     return Journal.recorded(
         ClusterSnapshot.EMPTY,
         entries.stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.atNanos(),
-                        1_000_000 + entry.position() * stepMillis,
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(),
+                    entry.atNanos(),
+                    1_000_000 + entry.position() * stepMillis,
+                    entry.event()))
             .toList());
   }
 }

@@ -50,26 +50,23 @@ class ClassProcessesTest {
   private static void awaitStrangers(Cluster cluster, String... names) {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () -> {
-              var now = cluster.journal().latest();
-              assertThat(now.nodes().values())
-                  .filteredOn(NodeSnapshot::isExternal)
-                  .extracting(node -> now.displayName(node.name()))
-                  .containsExactlyInAnyOrder(names);
-            });
+        .untilAsserted(() -> {
+          var now = cluster.journal().latest();
+          assertThat(now.nodes().values())
+              .filteredOn(NodeSnapshot::isExternal)
+              .extracting(node -> now.displayName(node.name()))
+              .containsExactlyInAnyOrder(names);
+        });
   }
 
   private static void awaitValue(Cluster cluster, long value) {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.nodes())
-                    .allSatisfy(
-                        node ->
-                            assertThat(cluster.state(node).asCounter().value())
-                                .isEqualTo(BigInteger.valueOf(value))));
+        .untilAsserted(() ->
+            assertThat(cluster.nodes())
+                .allSatisfy(node ->
+                    assertThat(cluster.state(node).asCounter().value())
+                        .isEqualTo(BigInteger.valueOf(value))));
   }
 
   @Test

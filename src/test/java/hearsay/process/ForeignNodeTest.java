@@ -107,10 +107,9 @@ class ForeignNodeTest {
       assertThat(examination.results())
           .as("%s", examination.lines(false))
           .hasSizeGreaterThan(50)
-          .allMatch(
-              judgement ->
-                  judgement.outcome() == CaseResult.Outcome.PASSED
-                      || judgement.topic() == Topic.OPTIONAL);
+          .allMatch(judgement ->
+              judgement.outcome() == CaseResult.Outcome.PASSED
+                  || judgement.topic() == Topic.OPTIONAL);
       assertThat(examination.json().path("mark").asString(""))
           .isEqualTo(language == Language.PYTHON_PART0 ? "" : "excellent");
     }
@@ -167,11 +166,10 @@ class ForeignNodeTest {
     awaitValue(304, n1, n2);
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () ->
-                assertThat(Api.get(n1.api(), "/peers").findValuesAsString("state"))
-                    .as("%s", foreign.lines())
-                    .containsExactly("active", "active"));
+        .untilAsserted(() ->
+            assertThat(Api.get(n1.api(), "/peers").findValuesAsString("state"))
+                .as("%s", foreign.lines())
+                .containsExactly("active", "active"));
   }
 
   private static void awaitValue(long value, Child... nodes) {

@@ -102,10 +102,9 @@ class KillTest {
     if (nodes.size() > 1) {
       await()
           .atMost(LIMIT)
-          .until(
-              () ->
-                  values(nodes).stream().distinct().count() == 1
-                      && values(nodes).getFirst() >= certain);
+          .until(() ->
+              values(nodes).stream().distinct().count() == 1
+                  && values(nodes).getFirst() >= certain);
     }
     for (var value : values(nodes)) {
       assertThat(value)

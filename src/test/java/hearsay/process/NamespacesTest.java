@@ -143,14 +143,13 @@ class NamespacesTest {
   private void awaitValues(List<Child> nodes, long... values) {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () -> {
-              for (var machine = 1; machine <= MACHINES; machine++) {
-                assertThat(ask(nodes, machine, "GET", "/counter"))
-                    .as("machine %d: %s", machine, nodes.get(machine - 1).lines())
-                    .isEqualTo(values[machine - 1]);
-              }
-            });
+        .untilAsserted(() -> {
+          for (var machine = 1; machine <= MACHINES; machine++) {
+            assertThat(ask(nodes, machine, "GET", "/counter"))
+                .as("machine %d: %s", machine, nodes.get(machine - 1).lines())
+                .isEqualTo(values[machine - 1]);
+          }
+        });
   }
 
   /// Asks a node from its own machine.

@@ -168,14 +168,13 @@ class OperationTest {
   private void awaitValues(int value, int... machines) {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () -> {
-              for (var machine : machines) {
-                assertThat(ask(machine, "GET", "/counter"))
-                    .as("machine %d: %s", machine, nodes.get(machine - 1).lines())
-                    .isEqualTo(value);
-              }
-            });
+        .untilAsserted(() -> {
+          for (var machine : machines) {
+            assertThat(ask(machine, "GET", "/counter"))
+                .as("machine %d: %s", machine, nodes.get(machine - 1).lines())
+                .isEqualTo(value);
+          }
+        });
   }
 
   /// Returns the value that the node shows.

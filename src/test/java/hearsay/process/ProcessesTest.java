@@ -170,11 +170,8 @@ class ProcessesTest {
     for (var node : nodes) {
       await()
           .atMost(LIMIT)
-          .untilAsserted(
-              () ->
-                  assertThat(Api.value(node))
-                      .as("%s %s", node.name(), node.lines())
-                      .isEqualTo(value));
+          .untilAsserted(() ->
+              assertThat(Api.value(node)).as("%s %s", node.name(), node.lines()).isEqualTo(value));
     }
   }
 }

@@ -88,11 +88,10 @@ class StopSignalTest {
     public static void main(String[] args) throws InterruptedException {
       var stopping = new CompletableFuture<Thread>();
       var remove =
-          StopSignal.exitWith(
-              () -> {
-                stopping.complete(Thread.currentThread());
-                return Integer.parseInt(args[1]);
-              });
+          StopSignal.exitWith(() -> {
+            stopping.complete(Thread.currentThread());
+            return Integer.parseInt(args[1]);
+          });
       if (args[1].equals("removed")) {
         remove.run();
       } else {

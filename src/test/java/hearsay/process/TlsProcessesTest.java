@@ -88,10 +88,8 @@ class TlsProcessesTest {
     assertThat(ask(caller, Call.post(a.api().resolve("/increment?by=7"), null))).contains("\"a\"");
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () ->
-                assertThat(ask(caller, Call.get(b.api().resolve("/counter"))))
-                    .contains("\"value\":7"));
+        .untilAsserted(() ->
+            assertThat(ask(caller, Call.get(b.api().resolve("/counter")))).contains("\"value\":7"));
 
     var others = new TestAuthority(directory).files("a");
     var stranger = children.node("stranger", options(others, "--peers", a.address()));

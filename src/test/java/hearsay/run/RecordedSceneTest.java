@@ -67,11 +67,10 @@ class RecordedSceneTest {
             new MemoryHost());
 
     assertThat(scenes)
-        .map(
-            scene ->
-                scene.positions().stream()
-                    .map(at -> outcome(scene.journal().snapshotAt(at)).get(1))
-                    .toList())
+        .map(scene ->
+            scene.positions().stream()
+                .map(at -> outcome(scene.journal().snapshotAt(at)).get(1))
+                .toList())
         .containsExactly(List.of("0", "1", "1", "7"), List.of("0", "8"));
   }
 }

@@ -73,12 +73,11 @@ class RunQueueTest {
   @Test
   void thePartsOfAPressComeBeforeLaterPresses() {
     step("a");
-    queue.submit(
-        () -> {
-          step("b");
-          press("first part");
-          press("second part");
-        });
+    queue.submit(() -> {
+      step("b");
+      press("first part");
+      press("second part");
+    });
     press("later");
 
     while (queue.isBusy()) {

@@ -122,9 +122,8 @@ class StoryCopyPropertyTest {
       } while (presenter.next());
 
       assertThat(played).as(text).hasSameSizeAs(ends);
-      played.forEach(
-          (scene, end) ->
-              assertThat(end).as(text).containsExactlyInAnyOrderElementsOf(ends.get(scene)));
+      played.forEach((scene, end) ->
+          assertThat(end).as(text).containsExactlyInAnyOrderElementsOf(ends.get(scene)));
       assertThat(presenter.run.draft().text()).isEqualTo(text);
     }
   }

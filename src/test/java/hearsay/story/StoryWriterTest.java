@@ -84,10 +84,9 @@ class StoryWriterTest {
     var past = StoryRecorder.record(story, settings).journal();
     long arrival =
         past.read(0, Integer.MAX_VALUE).stream()
-            .filter(
-                entry ->
-                    entry.event() instanceof JournalEvent.FrameDelivered it
-                        && !it.handlings().isEmpty())
+            .filter(entry ->
+                entry.event() instanceof JournalEvent.FrameDelivered it
+                    && !it.handlings().isEmpty())
             .findFirst()
             .orElseThrow()
             .position();

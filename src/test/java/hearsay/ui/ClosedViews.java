@@ -29,12 +29,11 @@ public final class ClosedViews {
 
   private List<String> reachable() {
     // TestFX records every event with its target, and starts a new record for each registration.
-    OnFx.onFx(
-        () -> {
-          var context = FxToolkit.toolkitContext();
-          context.setRegisteredStage(context.getRegisteredStage());
-          return true;
-        });
+    OnFx.onFx(() -> {
+      var context = FxToolkit.toolkitContext();
+      context.setRegisteredStage(context.getRegisteredStage());
+      return true;
+    });
     System.gc();
     return names.entrySet().stream()
         .filter(view -> !view.getKey().refersTo(null))

@@ -23,18 +23,16 @@ public final class OnFx {
 
   /// The same for a lab that has no timer.
   public static void until(LabViewModel lab, Callable<Boolean> condition) {
-    until(
-        () -> {
-          lab.pulse(System.nanoTime());
-          return condition.call();
-        });
+    until(() -> {
+      lab.pulse(System.nanoTime());
+      return condition.call();
+    });
   }
 
   public static void close(LabViewModel lab) {
-    onFx(
-        () -> {
-          lab.close();
-          return true;
-        });
+    onFx(() -> {
+      lab.close();
+      return true;
+    });
   }
 }

@@ -74,12 +74,11 @@ class GroupCommitInterleavingTest {
 
     void count() {
       var answer = new CompletableFuture<Outcome>();
-      answer.thenAccept(
-          outcome -> {
-            if (outcome instanceof Outcome.Acknowledged && onDisk > durablyAcknowledged.get()) {
-              durablyAcknowledged.incrementAndGet();
-            }
-          });
+      answer.thenAccept(outcome -> {
+        if (outcome instanceof Outcome.Acknowledged && onDisk > durablyAcknowledged.get()) {
+          durablyAcknowledged.incrementAndGet();
+        }
+      });
       if (operations.put(new QueuedOperation(1, 0, answer))) {
         loop.run();
       }

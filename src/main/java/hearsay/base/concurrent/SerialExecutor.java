@@ -16,14 +16,13 @@ public final class SerialExecutor implements AutoCloseable {
   /// Queues a command. The future is completed on the executor's thread.
   public <T> CompletableFuture<T> submit(Callable<T> command) {
     var answer = new CompletableFuture<T>();
-    thread.execute(
-        () -> {
-          try {
-            answer.complete(command.call());
-          } catch (Throwable e) {
-            answer.completeExceptionally(e);
-          }
-        });
+    thread.execute(() -> {
+      try {
+        answer.complete(command.call());
+      } catch (Throwable e) {
+        answer.completeExceptionally(e);
+      }
+    });
     return answer;
   }
 

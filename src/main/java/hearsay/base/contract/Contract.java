@@ -26,12 +26,11 @@ public final class Contract {
   }
 
   private static String callSite() {
-    return STACK.walk(
-        frames ->
-            frames
-                .dropWhile(frame -> frame.getClassName().equals(Contract.class.getName()))
-                .findFirst()
-                .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
-                .orElse("an unknown place"));
+    return STACK.walk(frames ->
+        frames
+            .dropWhile(frame -> frame.getClassName().equals(Contract.class.getName()))
+            .findFirst()
+            .map(frame -> frame.getClassName() + ":" + frame.getLineNumber())
+            .orElse("an unknown place"));
   }
 }

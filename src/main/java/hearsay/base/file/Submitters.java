@@ -112,11 +112,10 @@ public final class Submitters {
     for (var own : byOwner.values()) {
       // Two folders are two students, however alike their names are.
       if (own.stream()
-          .allMatch(
-              it ->
-                  it.name().isFolder()
-                      && !it.name().isUpload()
-                      && !SubmissionFolder.isZip(it.path()))) {
+          .allMatch(it ->
+              it.name().isFolder()
+                  && !it.name().isUpload()
+                  && !SubmissionFolder.isZip(it.path()))) {
         own.forEach(it -> add(List.of(it)));
       } else {
         add(own);

@@ -36,10 +36,8 @@ public final class LegacyDetails {
       var regex =
           PLACEHOLDER
               .matcher(Pattern.quote(text))
-              .replaceAll(
-                  it ->
-                      Matcher.quoteReplacement(
-                          it.group(2).isEmpty() ? "\\E(\\S+)\\Q" : "\\E(.+?)\\Q"));
+              .replaceAll(it ->
+                  Matcher.quoteReplacement(it.group(2).isEmpty() ? "\\E(\\S+)\\Q" : "\\E(.+?)\\Q"));
       return new Template(key, text, Pattern.compile(regex, Pattern.DOTALL));
     }
   }
@@ -76,11 +74,10 @@ public final class LegacyDetails {
     }
     return PLACEHOLDER
         .matcher(TABLE.getString(key))
-        .replaceAll(
-            it -> {
-              int index = Integer.parseInt(it.group(1));
-              return Matcher.quoteReplacement(
-                  index < arguments.size() ? format(arguments.get(index)) : "");
-            });
+        .replaceAll(it -> {
+          int index = Integer.parseInt(it.group(1));
+          return Matcher.quoteReplacement(
+              index < arguments.size() ? format(arguments.get(index)) : "");
+        });
   }
 }

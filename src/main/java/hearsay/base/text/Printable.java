@@ -24,11 +24,10 @@ public final class Printable {
   public static String line(String text) {
     return UNSAFE
         .matcher(text)
-        .replaceAll(
-            match ->
-                Direction.withoutIsolates(match.group()).isEmpty()
-                    ? (Direction.isolatesQuotes() ? match.group() : "")
-                    : "?");
+        .replaceAll(match ->
+            Direction.withoutIsolates(match.group()).isEmpty()
+                ? (Direction.isolatesQuotes() ? match.group() : "")
+                : "?");
   }
 
   /// Truncates long text and replaces unprintable characters with question marks.
@@ -45,9 +44,8 @@ public final class Printable {
     }
     return UNSAFE
         .matcher(json)
-        .replaceAll(
-            match ->
-                match.group().chars().mapToObj("\\\\u%04x"::formatted).reduce("", String::concat));
+        .replaceAll(match ->
+            match.group().chars().mapToObj("\\\\u%04x"::formatted).reduce("", String::concat));
   }
 
   /// Whether the text is printable ASCII. A regex would be too slow on long text such as peer

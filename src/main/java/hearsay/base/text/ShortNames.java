@@ -72,9 +72,8 @@ public final class ShortNames {
             Stream.<UnaryOperator<String>>of(
                 name -> withoutMiddle(name, width), name -> head(name, width - 1) + GAP))
         .map(abbreviation -> group.stream().map(abbreviation).toList())
-        .filter(
-            labels ->
-                Set.copyOf(labels).size() == group.size() && Collections.disjoint(taken, labels))
+        .filter(labels ->
+            Set.copyOf(labels).size() == group.size() && Collections.disjoint(taken, labels))
         .findFirst()
         .orElseGet(() -> numbered(group, width, taken));
   }
@@ -95,22 +94,20 @@ public final class ShortNames {
     var longest = sorted.stream().mapToInt(String::length).max().orElseThrow();
     return Stream.of(wordStart, common)
         .filter(start -> start > 0)
-        .flatMap(
-            start -> {
-              var lead = head(first, width - 1 - (longest - start)) + GAP;
-              return Stream.<UnaryOperator<String>>of(
-                  name -> lead + head(name.substring(start), width - lead.length()),
-                  name -> withoutMiddle(name.substring(start), width),
-                  name -> head(name, 1) + GAP + head(name.substring(start), width - 2));
-            });
+        .flatMap(start -> {
+          var lead = head(first, width - 1 - (longest - start)) + GAP;
+          return Stream.<UnaryOperator<String>>of(
+              name -> lead + head(name.substring(start), width - lead.length()),
+              name -> withoutMiddle(name.substring(start), width),
+              name -> head(name, 1) + GAP + head(name.substring(start), width - 2));
+        });
   }
 
   private static List<String> numbered(List<String> group, int width, Set<String> taken) {
     return IntStream.iterate(1, number -> number + 1)
         .mapToObj(number -> "#" + number)
-        .map(
-            number ->
-                head(group.getFirst(), Math.min(GROUP_PREFIX, width - number.length())) + number)
+        .map(number ->
+            head(group.getFirst(), Math.min(GROUP_PREFIX, width - number.length())) + number)
         .filter(label -> !taken.contains(label))
         .limit(group.size())
         .toList();

@@ -57,11 +57,10 @@ public final class LessonCommand {
       Course.MORE.forEach(group -> group.lessons().forEach(id -> places.put(id, group.title())));
       var library = LessonLibrary.open();
       int widest = places.keySet().stream().mapToInt(String::length).max().orElse(0);
-      places.forEach(
-          (id, place) -> {
-            var lesson = library.find(id, ANY_SEED).orElseThrow().lesson().orElseThrow();
-            spec.commandLine().getOut().println(line(lesson, widest, place));
-          });
+      places.forEach((id, place) -> {
+        var lesson = library.find(id, ANY_SEED).orElseThrow().lesson().orElseThrow();
+        spec.commandLine().getOut().println(line(lesson, widest, place));
+      });
       return ExitCode.OK;
     }
 

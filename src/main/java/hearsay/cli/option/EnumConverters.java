@@ -104,9 +104,8 @@ public final class EnumConverters {
     return choices.stream()
         .filter(choice -> keyword.apply(choice).equalsIgnoreCase(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new TypeConversionException(
-                    CommandTexts.get("choice.unknown", text, String.join(", ", keywords))));
+        .orElseThrow(() ->
+            new TypeConversionException(
+                CommandTexts.get("choice.unknown", text, String.join(", ", keywords))));
   }
 }

@@ -98,10 +98,8 @@ final class RuleFolder implements AutoCloseable {
         isOneOfMany
             && work.size() <= 1
             && items.stream()
-                .anyMatch(
-                    it ->
-                        it.folder().isEmpty()
-                            && (work.isEmpty() ? !it.isHidden() : isRule.test(it)));
+                .anyMatch(it ->
+                    it.folder().isEmpty() && (work.isEmpty() ? !it.isHidden() : isRule.test(it)));
     var explained = new HashSet<Item>();
     for (var student :
         isOneStudent ? List.<Submitter>of() : studentsWithoutRule(items, isRule, helpers)) {

@@ -58,12 +58,11 @@ public final class DiscoveryCommand implements Callable<Integer> {
     var access = new AccessPolicy(TlsOptions.open(tls), null);
     var settings = HttpSettings.DEFAULT.withAlsoKnownAs(names).withAccess(access);
     var server = DiscoveryServer.start(listen.toSocketAddress(), ttl, settings);
-    StopSignal.exitWith(
-        () -> {
-          server.close();
-          out.println("discovery stopped");
-          return ExitCode.OK;
-        });
+    StopSignal.exitWith(() -> {
+      server.close();
+      out.println("discovery stopped");
+      return ExitCode.OK;
+    });
     out.println("discovery on " + server.url());
     new CountDownLatch(1).await(); // until the process ends
     return ExitCode.OK;

@@ -25,11 +25,10 @@ public final class StopSignal {
 
   /// On shutdown, runs a final action and keeps the signal's exit code, such as 130 for Ctrl-C.
   public static Runnable onInterrupt(Runnable action) {
-    return ShutdownHooks.add(
-        () -> {
-          action.run();
-          Console.finish();
-        });
+    return ShutdownHooks.add(() -> {
+      action.run();
+      Console.finish();
+    });
   }
 
   private static void haltUnlessClean(IntSupplier end) {

@@ -115,14 +115,13 @@ final class CampaignOptions implements CommandFiles.User {
     long first = requireNonNullElse(seed, 1L);
     var run = new CampaignRun(constraints, first, count, spec.commandLine().getErr());
     var result =
-        run.run(
-            early -> {
-              print(summarize(early, List.of(), nodes));
-              textOut()
-                  .printf(
-                      "To resume: %s --schedules %d%n",
-                      command(early.next(), nodes), first + count - early.next());
-            });
+        run.run(early -> {
+          print(summarize(early, List.of(), nodes));
+          textOut()
+              .printf(
+                  "To resume: %s --schedules %d%n",
+                  command(early.next(), nodes), first + count - early.next());
+        });
     var report = result.report();
     boolean isUnconstrained = nodes == null && rule == null && bug == InjectedBug.NONE;
     var missed = isUnconstrained ? report.missed() : List.<CoveragePoint>of();
@@ -313,12 +312,11 @@ final class CampaignOptions implements CommandFiles.User {
     real.differences().forEach(textOut()::println);
     real.divergence()
         .map(DivergencePoint::action)
-        .ifPresent(
-            action ->
-                textOut()
-                    .println(
-                        "The runs last matched before event %d of the recording: %s"
-                            .formatted(action.begin() + 1, action.text())));
+        .ifPresent(action ->
+            textOut()
+                .println(
+                    "The runs last matched before event %d of the recording: %s"
+                        .formatted(action.begin() + 1, action.text())));
     textOut()
         .println(
             "A difference is not an invariant violation. Real nodes have different timing and no"

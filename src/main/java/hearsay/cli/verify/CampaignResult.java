@@ -77,13 +77,12 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
             .min(
                 Map.Entry.<CoveragePoint, Long>comparingByValue()
                     .thenComparing(Map.Entry.comparingByKey()))
-            .map(
-                it ->
-                    String.format(
-                        Locale.ROOT,
-                        " Rarest (schedules: %,d): %s.",
-                        it.getValue(),
-                        it.getKey().text()));
+            .map(it ->
+                String.format(
+                    Locale.ROOT,
+                    " Rarest (schedules: %,d): %s.",
+                    it.getValue(),
+                    it.getKey().text()));
     return "Reached %d of %d coverage targets (listed by --json).%s%s"
         .formatted(
             report.coverage().size(),
@@ -118,14 +117,13 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
     root.putNull("violation");
     report.failures().stream()
         .findFirst()
-        .ifPresent(
-            failure ->
-                root.putObject("violation")
-                    .put("seed", failure.seed())
-                    .put("commit", Version.commit())
-                    .put("law", name(failure.violation().invariant()))
-                    .put("words", failure.violation().text())
-                    .put("replay", replay.apply(failure)));
+        .ifPresent(failure ->
+            root.putObject("violation")
+                .put("seed", failure.seed())
+                .put("commit", Version.commit())
+                .put("law", name(failure.violation().invariant()))
+                .put("words", failure.violation().text())
+                .put("replay", replay.apply(failure)));
     return root;
   }
 

@@ -41,11 +41,10 @@ final class CampaignRun {
   /// Runs the simulations. If the process is terminated early, `stopped` gets the partial result.
   CampaignResult run(Consumer<CampaignResult> stopped) throws InterruptedException {
     var revoke =
-        StopSignal.onInterrupt(
-            () -> {
-              progress.clear();
-              stopped.accept(result());
-            });
+        StopSignal.onInterrupt(() -> {
+          progress.clear();
+          stopped.accept(result());
+        });
     try {
       await();
     } finally {

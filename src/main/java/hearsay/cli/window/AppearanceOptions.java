@@ -58,10 +58,9 @@ final class AppearanceOptions {
     return known.stream()
         .filter(file -> Presets.name(file).equals(wanted))
         .findFirst()
-        .orElseThrow(
-            () ->
-                NearestWord.of(wanted, known.stream().map(Presets::name).toList())
-                    .map(near -> Usage.error(spec, "preset.near", wanted, near))
-                    .orElseGet(() -> Usage.error(spec, "preset.none", wanted)));
+        .orElseThrow(() ->
+            NearestWord.of(wanted, known.stream().map(Presets::name).toList())
+                .map(near -> Usage.error(spec, "preset.near", wanted, near))
+                .orElseGet(() -> Usage.error(spec, "preset.none", wanted)));
   }
 }

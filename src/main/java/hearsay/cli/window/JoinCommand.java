@@ -84,12 +84,11 @@ public final class JoinCommand implements Callable<Integer> {
   private static int inTerminal(ClassroomClient seat, PrintWriter out) throws IOException {
     LogConfiguration.silence("hearsay.engine.server"); // rejections concern only the teacher
     var node = StandaloneNode.start(settings(seat), line -> {}); // status is printed on request
-    StopSignal.exitWith(
-        () -> {
-          node.close();
-          seat.close();
-          return ExitCode.OK;
-        });
+    StopSignal.exitWith(() -> {
+      node.close();
+      seat.close();
+      return ExitCode.OK;
+    });
     out.println(CommandTexts.get("join.how"));
     var in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
     for (var line = in.readLine(); line != null; line = in.readLine()) {

@@ -272,11 +272,9 @@ public final class LabArguments {
     }
     try {
       boolean isCustom = ruleFile != null || program.command() != null;
-      read.check(
-          scene ->
-              Optional.of(scene.ruleAfter(Rule.PN))
-                  .filter(
-                      _ -> scene.rule() != null || (scene.prose().title() != null && !isCustom)));
+      read.check(scene ->
+          Optional.of(scene.ruleAfter(Rule.PN))
+              .filter(_ -> scene.rule() != null || (scene.prose().title() != null && !isCustom)));
     } catch (StoryException unsuited) {
       throw StoryArgument.error(spec, file, unsuited);
     }

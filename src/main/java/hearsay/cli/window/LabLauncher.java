@@ -36,11 +36,10 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
     Display.chooseRenderer();
     Console.muteDuringShutdown(LabApplication::isFxThread);
     var revoke =
-        StopSignal.exitWith(
-            () -> {
-              LabApplication.shutDown();
-              return 0;
-            });
+        StopSignal.exitWith(() -> {
+          LabApplication.shutDown();
+          return 0;
+        });
     try {
       LabApplication.show(options, onShown);
       return 0;

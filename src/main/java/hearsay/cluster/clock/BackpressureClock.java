@@ -73,12 +73,11 @@ final class BackpressureClock {
   void probe(double rate, Runnable onCaughtUp) {
     if (last.isExpired(realNanos.getAsLong())) {
       var next = begin(rate);
-      afterBacklog.accept(
-          () -> {
-            if (end(next)) {
-              onCaughtUp.run();
-            }
-          });
+      afterBacklog.accept(() -> {
+        if (end(next)) {
+          onCaughtUp.run();
+        }
+      });
     }
   }
 

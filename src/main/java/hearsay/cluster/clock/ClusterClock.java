@@ -124,12 +124,11 @@ public final class ClusterClock implements Clock, AutoCloseable {
   /// @return false if the clock was already paused
   public boolean pause() {
     var wasRunning = new AtomicBoolean();
-    change(
-        () -> {
-          wasRunning.set(!isPaused);
-          isPaused = true;
-          run = null;
-        });
+    change(() -> {
+      wasRunning.set(!isPaused);
+      isPaused = true;
+      run = null;
+    });
     return wasRunning.get();
   }
 
@@ -138,25 +137,23 @@ public final class ClusterClock implements Clock, AutoCloseable {
   /// @param onResumed called only if the clock was paused. It runs under the clock's lock before
   ///   time advances
   public void resume(Runnable onResumed) {
-    change(
-        () -> {
-          if (isPaused) {
-            onResumed.run();
-          }
-          isPaused = false;
-          run = null;
-        });
+    change(() -> {
+      if (isPaused) {
+        onResumed.run();
+      }
+      isPaused = false;
+      run = null;
+    });
   }
 
   /// Runs the clock until `isOver` returns true, then pauses it and calls `onPaused`. `isOver` is
   /// tested after each task. Both callbacks run on the clock thread. `onPaused` is not called if
   /// another caller pauses or resumes the clock first.
   public void resumeUntil(BooleanSupplier isOver, Runnable onPaused) {
-    change(
-        () -> {
-          isPaused = false;
-          run = new Run(isOver, onPaused);
-        });
+    change(() -> {
+      isPaused = false;
+      run = new Run(isOver, onPaused);
+    });
   }
 
   /// Tests the condition passed to [#resumeUntil] again, in case a command has made it true.
@@ -297,11 +294,10 @@ public final class ClusterClock implements Clock, AutoCloseable {
     lock.lock();
     try {
       if (over.equals(run)) {
-        change(
-            () -> {
-              isPaused = true;
-              run = null;
-            });
+        change(() -> {
+          isPaused = true;
+          run = null;
+        });
         over.onPaused().run();
       }
     } finally {

@@ -35,12 +35,11 @@ public record FaultsPreview(String caption, List<String> lines) {
     var changes =
         now.links().keySet().stream()
             .filter(wanted::containsKey)
-            .map(
-                link ->
-                    new Change(
-                        link,
-                        before(now, link),
-                        link.supportedFaults(Objects.requireNonNull(wanted.get(link)))))
+            .map(link ->
+                new Change(
+                    link,
+                    before(now, link),
+                    link.supportedFaults(Objects.requireNonNull(wanted.get(link)))))
             .filter(change -> !change.before().equals(change.after()))
             .sorted(
                 Comparator.comparing((Change it) -> !it.after().isSevered())
@@ -194,15 +193,14 @@ public record FaultsPreview(String caption, List<String> lines) {
   /// Describes the sides of a partition, for example "A: n1, n2 | B: n3 (hears A)".
   private static String text(ClusterSnapshot snapshot) {
     return snapshot.groups().stream()
-        .map(
-            group -> {
-              var heard = String.join(", ", SideNames.heardBy(snapshot, group));
-              return TEXTS.get(
-                  heard.isEmpty() ? "group" : "group.hears",
-                  SideNames.brief(snapshot, group),
-                  NodeNames.list(group.members()),
-                  heard);
-            })
+        .map(group -> {
+          var heard = String.join(", ", SideNames.heardBy(snapshot, group));
+          return TEXTS.get(
+              heard.isEmpty() ? "group" : "group.hears",
+              SideNames.brief(snapshot, group),
+              NodeNames.list(group.members()),
+              heard);
+        })
         .collect(Collectors.joining(" | "));
   }
 }

@@ -243,12 +243,11 @@ public final class LinkControl implements LinkTable {
       members
           .find(own)
           .filter(Member::isRunning)
-          .ifPresent(
-              member -> {
-                member.offer(new Event.PeersForgotten(List.of(departure.external())));
-                member.transport().setOutgoingFaults(departure.external(), LinkFaults.NONE);
-                member.transport().setIncomingFaults(departure.external(), LinkFaults.NONE);
-              });
+          .ifPresent(member -> {
+            member.offer(new Event.PeersForgotten(List.of(departure.external())));
+            member.transport().setOutgoingFaults(departure.external(), LinkFaults.NONE);
+            member.transport().setIncomingFaults(departure.external(), LinkFaults.NONE);
+          });
     }
   }
 

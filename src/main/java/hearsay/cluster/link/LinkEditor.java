@@ -51,9 +51,8 @@ public final class LinkEditor {
   /// Returns the cuts that the new links of topology `next` need so that they bridge no partition.
   /// The caller must apply them.
   public Map<Link, LinkFaults> extendPartition(Set<Link> next, Predicate<String> isRunning) {
-    return commands.call(
-        () ->
-            keepsPartitions && !links.faultyLinks().isEmpty() ? extend(next, isRunning) : Map.of());
+    return commands.call(() ->
+        keepsPartitions && !links.faultyLinks().isEmpty() ? extend(next, isRunning) : Map.of());
   }
 
   private Map<Link, LinkFaults> extend(Set<Link> next, Predicate<String> isRunning) {
@@ -89,13 +88,12 @@ public final class LinkEditor {
     links.require(after);
     // The order determines the letters of a partition's sides, unless a split does.
     var changed = new TreeMap<Link, LinkFaults>(NodeNames.LINK_ORDER);
-    after.forEach(
-        (link, wanted) -> {
-          var faults = link.supportedFaults(wanted);
-          if (!links.faults(link).equals(faults)) {
-            changed.put(link, faults);
-          }
-        });
+    after.forEach((link, wanted) -> {
+      var faults = link.supportedFaults(wanted);
+      if (!links.faults(link).equals(faults)) {
+        changed.put(link, faults);
+      }
+    });
     if (!changed.isEmpty()) {
       // An edit also clears the faults of links outside the topology.
       earlier.clear();
@@ -128,18 +126,17 @@ public final class LinkEditor {
   /// there are none, external nodes that come later belong to the last group.
   public void partition(List<Set<String>> groups) {
     groups.forEach(group -> group.forEach(links::requireNode));
-    commands.run(
-        () -> {
-          var named = groups.stream().flatMap(Set::stream).collect(Collectors.toSet());
-          boolean isComplete = links.links().stream().allMatch(it -> named.contains(it.from()));
-          var crossing = Partitions.crossing(groups);
-          if (isComplete && groups.size() > 1) {
-            crossing = Partitions.crossing(groups.subList(0, groups.size() - 1));
-          }
-          var all = new HashSet<>(links.links().stream().filter(crossing).toList());
-          all.addAll(links.addPotentialLinks(crossing));
-          set(each(all, link -> links.faults(link).withSevered(true)));
-        });
+    commands.run(() -> {
+      var named = groups.stream().flatMap(Set::stream).collect(Collectors.toSet());
+      boolean isComplete = links.links().stream().allMatch(it -> named.contains(it.from()));
+      var crossing = Partitions.crossing(groups);
+      if (isComplete && groups.size() > 1) {
+        crossing = Partitions.crossing(groups.subList(0, groups.size() - 1));
+      }
+      var all = new HashSet<>(links.links().stream().filter(crossing).toList());
+      all.addAll(links.addPotentialLinks(crossing));
+      set(each(all, link -> links.faults(link).withSevered(true)));
+    });
   }
 
   private static Map<Link, LinkFaults> each(

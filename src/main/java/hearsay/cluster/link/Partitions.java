@@ -180,12 +180,11 @@ public final class Partitions {
       return cut.step();
     }
     var changed = new HashMap<Link, LinkFaults>();
-    links.forEach(
-        (link, faults) -> {
-          if (faults.isSevered() ? isWithin(link, side) : cut.links().contains(link)) {
-            changed.put(link, faults.withSevered(!faults.isSevered()));
-          }
-        });
+    links.forEach((link, faults) -> {
+      if (faults.isSevered() ? isWithin(link, side) : cut.links().contains(link)) {
+        changed.put(link, faults.withSevered(!faults.isSevered()));
+      }
+    });
     return Step.SetFaults.of(changed);
   }
 

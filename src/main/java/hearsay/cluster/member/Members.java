@@ -476,14 +476,13 @@ public final class Members {
   static <T> void forEachInParallel(Scheduler scheduler, Collection<T> items, Consumer<T> action) {
     var done = new CountDownLatch(items.size());
     for (var item : items) {
-      scheduler.spawn(
-          () -> {
-            try {
-              action.accept(item);
-            } finally {
-              done.countDown();
-            }
-          });
+      scheduler.spawn(() -> {
+        try {
+          action.accept(item);
+        } finally {
+          done.countDown();
+        }
+      });
     }
     try {
       done.await();

@@ -192,10 +192,9 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
     if (settings.bug() == InjectedBug.EARLY_ACK) { // the new logs have what the old ones lacked
       snapshot.running().stream()
           .filter(node -> !node.isDurable() && node.state().version().signum() > 0)
-          .map(
-              it ->
-                  new JournalEvent.LogAppended(
-                      it.name(), lastRecord(it), it.actor(), it.state().asCounter()))
+          .map(it ->
+              new JournalEvent.LogAppended(
+                  it.name(), lastRecord(it), it.actor(), it.state().asCounter()))
           .forEach(events::add);
     }
     if (settings.hopNanos() != snapshot.hopNanos()) {

@@ -110,16 +110,15 @@ public final class ExternalNodes {
     var externals = new HashSet<PeerAddress>(list);
     externals.removeIf(names::isLocalOrAlias);
     externals.forEach(this::addIfAbsent);
-    present.forEach(
-        (address, presence) -> {
-          if (presence.isListed || externals.contains(address)) {
-            presence.lastSeenNanos = realNanos;
-          }
-          presence.isListed = externals.contains(address);
-          presence.wasListed |= presence.isListed;
-          presence.isExpected &= !presence.isListed;
-          journalListed(address, presence);
-        });
+    present.forEach((address, presence) -> {
+      if (presence.isListed || externals.contains(address)) {
+        presence.lastSeenNanos = realNanos;
+      }
+      presence.isListed = externals.contains(address);
+      presence.wasListed |= presence.isListed;
+      presence.isExpected &= !presence.isListed;
+      journalListed(address, presence);
+    });
     onNewLink.run();
   }
 
@@ -240,14 +239,12 @@ public final class ExternalNodes {
 
   public synchronized Set<Link> links() {
     var links = new LinkedHashSet<Link>();
-    present.forEach(
-        (address, presence) ->
-            presence.neighbours.forEach(
-                local -> {
-                  var link = new Link(local, names.of(address));
-                  links.add(link);
-                  links.add(link.reversed());
-                }));
+    present.forEach((address, presence) ->
+        presence.neighbours.forEach(local -> {
+          var link = new Link(local, names.of(address));
+          links.add(link);
+          links.add(link.reversed());
+        }));
     return links;
   }
 
@@ -255,12 +252,11 @@ public final class ExternalNodes {
   /// whose link is cut is kept unless the discovery server has stopped listing the node.
   public synchronized List<Departure> removeDeparted(long realNanos, Predicate<Link> isCut) {
     var gone = new ArrayList<Departure>();
-    present.forEach(
-        (address, presence) -> {
-          if (isGone(address, presence, realNanos, isCut)) {
-            gone.add(new Departure(address, Set.copyOf(presence.neighbours)));
-          }
-        });
+    present.forEach((address, presence) -> {
+      if (isGone(address, presence, realNanos, isCut)) {
+        gone.add(new Departure(address, Set.copyOf(presence.neighbours)));
+      }
+    });
     gone.forEach(departure -> forget(departure.external()));
     return gone;
   }

@@ -172,27 +172,25 @@ public final class FrameMatcher {
 
   /// Closes a stopped node's connections. Frames in flight to that node are journalled as lost.
   public void nodeDown(String node) {
-    connections.forEach(
-        (connection, tracker) -> {
-          if (tracker.link().to().equals(node)) {
-            lose(tracker, tracker.listenerGone(), LossReason.NODE_DOWN.detail());
-          }
-          if (tracker.link().from().equals(node)) {
-            tracker.diallerEnded(realNanos.getAsLong());
-          }
-          finish(connection, tracker, LossReason.NODE_DOWN.detail());
-        });
+    connections.forEach((connection, tracker) -> {
+      if (tracker.link().to().equals(node)) {
+        lose(tracker, tracker.listenerGone(), LossReason.NODE_DOWN.detail());
+      }
+      if (tracker.link().from().equals(node)) {
+        tracker.diallerEnded(realNanos.getAsLong());
+      }
+      finish(connection, tracker, LossReason.NODE_DOWN.detail());
+    });
   }
 
   /// Journals frames as lost if their connection closed before being accepted. Call periodically.
   public void settleAbandoned(long nowNanos) {
-    connections.forEach(
-        (connection, tracker) -> {
-          if (tracker.isAbandoned(nowNanos, ABANDONED_AFTER_NANOS)) {
-            lose(tracker, tracker.listenerGone(), LossReason.CONNECTION_CLOSED.detail());
-            finish(connection, tracker, LossReason.CONNECTION_CLOSED.detail());
-          }
-        });
+    connections.forEach((connection, tracker) -> {
+      if (tracker.isAbandoned(nowNanos, ABANDONED_AFTER_NANOS)) {
+        lose(tracker, tracker.listenerGone(), LossReason.CONNECTION_CLOSED.detail());
+        finish(connection, tracker, LossReason.CONNECTION_CLOSED.detail());
+      }
+    });
   }
 
   int openConnections() {

@@ -255,12 +255,11 @@ final class ProcessCluster implements Engine {
     var outcomes = new LinkedHashMap<String, CompletableFuture<Outcome>>();
     operations.forEach((node, operation) -> outcomes.put(node, submit(node, operation, batch)));
     return CompletableFuture.allOf(outcomes.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            _ -> {
-              var answers = new LinkedHashMap<String, Outcome>();
-              outcomes.forEach((node, outcome) -> answers.put(node, outcome.join()));
-              return answers;
-            });
+        .thenApply(_ -> {
+          var answers = new LinkedHashMap<String, Outcome>();
+          outcomes.forEach((node, outcome) -> answers.put(node, outcome.join()));
+          return answers;
+        });
   }
 
   private CompletableFuture<Outcome> submit(String node, Operation operation, long batch) {

@@ -81,14 +81,11 @@ final class ProcessJournaler {
     var instance = instances.remove(node);
     if (instance != null) {
       instances.values().forEach(other -> other.open.removeIf(link -> link.to().equals(node)));
-      instance.open.forEach(
-          link ->
-              journal.append(
-                  new JournalEvent.SocketClosed(link, instance.number, Detail.of("down"))));
-      instance.waiting.forEach(
-          receipt ->
-              journal.append(
-                  new JournalEvent.FrameLost(receipt.frame(), receipt.link(), Detail.of("down"))));
+      instance.open.forEach(link ->
+          journal.append(new JournalEvent.SocketClosed(link, instance.number, Detail.of("down"))));
+      instance.waiting.forEach(receipt ->
+          journal.append(
+              new JournalEvent.FrameLost(receipt.frame(), receipt.link(), Detail.of("down"))));
       lose(
           pending -> pending.link().to().equals(node) || pending.link().from().equals(node),
           Detail.of("down"));
@@ -103,15 +100,14 @@ final class ProcessJournaler {
   private void lose(Predicate<Unmatched> which, Detail reason) {
     unmatched
         .entrySet()
-        .removeIf(
-            entry -> {
-              var pending = entry.getValue();
-              var isLost = which.test(pending);
-              if (isLost && !pending.isReceived()) {
-                journal.append(new JournalEvent.FrameLost(entry.getKey(), pending.link(), reason));
-              }
-              return isLost;
-            });
+        .removeIf(entry -> {
+          var pending = entry.getValue();
+          var isLost = which.test(pending);
+          if (isLost && !pending.isReceived()) {
+            journal.append(new JournalEvent.FrameLost(entry.getKey(), pending.link(), reason));
+          }
+          return isLost;
+        });
   }
 
   synchronized void accept(String node, NodeReport report) {

@@ -70,36 +70,33 @@ final class ProcessLinks implements LinkTable {
   @Override
   public void require(Map<Link, LinkFaults> wanted) {
     LinkTable.super.require(wanted);
-    wanted.forEach(
-        (link, faults) -> {
-          var back = wanted.getOrDefault(link.reversed(), faults(link.reversed()));
-          if (!faults.equals(back)
-              || !(faults.equals(LinkFaults.NONE) || faults.equals(LinkFaults.SEVERED))) {
-            throw new IllegalArgumentException(TEXTS.get("cut"));
-          }
-        });
+    wanted.forEach((link, faults) -> {
+      var back = wanted.getOrDefault(link.reversed(), faults(link.reversed()));
+      if (!faults.equals(back)
+          || !(faults.equals(LinkFaults.NONE) || faults.equals(LinkFaults.SEVERED))) {
+        throw new IllegalArgumentException(TEXTS.get("cut"));
+      }
+    });
   }
 
   /// Cuts or heals links by telling the process at each end to drop or accept the other's traffic.
   @Override
   public void apply(Map<Link, LinkFaults> faults) {
-    faults.forEach(
-        (link, next) -> {
-          var from = running.get(link.from());
-          var to = running.get(link.to());
-          if (from != null && to != null) {
-            from.sendCommand(next.isSevered() ? "cut" : "heal", to.address());
-          }
-        });
-    faults.forEach(
-        (link, next) -> {
-          if (next.isSevered()) {
-            cuts.put(link, next);
-            journaler.cut(link);
-          } else {
-            cuts.remove(link);
-          }
-          journal.append(new JournalEvent.LinkFaultsChanged(link, next));
-        });
+    faults.forEach((link, next) -> {
+      var from = running.get(link.from());
+      var to = running.get(link.to());
+      if (from != null && to != null) {
+        from.sendCommand(next.isSevered() ? "cut" : "heal", to.address());
+      }
+    });
+    faults.forEach((link, next) -> {
+      if (next.isSevered()) {
+        cuts.put(link, next);
+        journaler.cut(link);
+      } else {
+        cuts.remove(link);
+      }
+      journal.append(new JournalEvent.LinkFaultsChanged(link, next));
+    });
   }
 }

@@ -57,9 +57,8 @@ public final class ReportJson {
 
   public static ObjectNode write(PnCounter state) {
     var entries = Json.object();
-    state.forEach(
-        (actor, tally) ->
-            entries.putArray(actor.toString()).add(tally.increments()).add(tally.decrements()));
+    state.forEach((actor, tally) ->
+        entries.putArray(actor.toString()).add(tally.increments()).add(tally.decrements()));
     return entries;
   }
 
@@ -100,9 +99,8 @@ public final class ReportJson {
 
   static PnCounter readState(JsonNode entries) {
     var state = new TreeMap<ActorId, Tally>();
-    entries.forEachEntry(
-        (name, totals) ->
-            state.put(actor(name), new Tally(totals.path(0).asLong(), totals.path(1).asLong())));
+    entries.forEachEntry((name, totals) ->
+        state.put(actor(name), new Tally(totals.path(0).asLong(), totals.path(1).asLong())));
     return PnCounter.of(state);
   }
 

@@ -113,16 +113,15 @@ public record ClusterSettings(
   }
 
   private ClusterSettings withRule(Rule other, @Nullable CustomRule code) {
-    return copy(
-        it -> {
-          it.nodes = Math.min(nodes, other.maxNodes());
-          it.rule = other;
-          it.custom = code;
-          it.isLogged = isLogged && other.supportsLog();
-          it.discovery = discoveryFor(other);
-          it.bug = other.supportsInjectedBugs() ? bug : InjectedBug.NONE;
-          it.fitGossip();
-        });
+    return copy(it -> {
+      it.nodes = Math.min(nodes, other.maxNodes());
+      it.rule = other;
+      it.custom = code;
+      it.isLogged = isLogged && other.supportsLog();
+      it.discovery = discoveryFor(other);
+      it.bug = other.supportsInjectedBugs() ? bug : InjectedBug.NONE;
+      it.fitGossip();
+    });
   }
 
   /// Like [#withRule(Rule)], but a rule of another family starts at its default size, with no log.
@@ -181,30 +180,28 @@ public record ClusterSettings(
   /// Returns a copy with the given bug injected. If the bug requires a particular rule or
   /// write-ahead log setting, the copy uses it.
   public ClusterSettings withBug(InjectedBug other) {
-    return copy(
-        it -> {
-          it.bug = other;
-          it.isLogged = other.appliesTo(Rule.PN, isLogged) ? isLogged : !isLogged;
-          if (other != InjectedBug.NONE) {
-            it.rule = Rule.PN;
-            it.custom = null;
-          }
-          it.fitGossip();
-        });
+    return copy(it -> {
+      it.bug = other;
+      it.isLogged = other.appliesTo(Rule.PN, isLogged) ? isLogged : !isLogged;
+      if (other != InjectedBug.NONE) {
+        it.rule = Rule.PN;
+        it.custom = null;
+      }
+      it.fitGossip();
+    });
   }
 
   /// Returns a copy with the message delay, seed, gossip settings, listen address and host of
   /// `base`, and with its discovery if the rule allows one.
   public ClusterSettings withSurroundingsOf(ClusterSettings base) {
-    return copy(
-        it -> {
-          it.hopNanos = base.hopNanos;
-          it.seed = base.seed;
-          it.gossip = base.gossip;
-          it.discovery = base.discoveryFor(rule);
-          it.listenConfig = base.listenConfig;
-          it.host = base.host;
-        });
+    return copy(it -> {
+      it.hopNanos = base.hopNanos;
+      it.seed = base.seed;
+      it.gossip = base.gossip;
+      it.discovery = base.discoveryFor(rule);
+      it.listenConfig = base.listenConfig;
+      it.host = base.host;
+    });
   }
 
   /// Returns the setup that a run has at `moment`, or these settings if the snapshot is empty.
@@ -221,19 +218,18 @@ public record ClusterSettings(
     var base = moment.rule().isCustom() ? this : withRule(moment.rule());
     int maxNodes = Math.min(base.rule.maxNodes(), moment.isManual() ? MAX_MANUAL_NODES : MAX_NODES);
     var lastingBug = lastingBug(environment);
-    return base.copy(
-        it -> {
-          it.nodes = Math.clamp(local == 0 ? nodes : local, 1, maxNodes);
-          it.topology = Topology.find(moment.topology()).orElse(topology);
-          it.isLogged = environment.isLogged() && it.rule.supportsLog();
-          it.bug = lastingBug.appliesTo(it.rule, it.isLogged) ? lastingBug : InjectedBug.NONE;
-          it.gossip = environment.gossip();
-          it.consistency = moment.consistency();
-          it.isManual = moment.waitsForUser();
-          it.gossipMode = moment.rounds().mode();
-          it.names = moment.names().list();
-          it.fitGossip();
-        });
+    return base.copy(it -> {
+      it.nodes = Math.clamp(local == 0 ? nodes : local, 1, maxNodes);
+      it.topology = Topology.find(moment.topology()).orElse(topology);
+      it.isLogged = environment.isLogged() && it.rule.supportsLog();
+      it.bug = lastingBug.appliesTo(it.rule, it.isLogged) ? lastingBug : InjectedBug.NONE;
+      it.gossip = environment.gossip();
+      it.consistency = moment.consistency();
+      it.isManual = moment.waitsForUser();
+      it.gossipMode = moment.rounds().mode();
+      it.names = moment.names().list();
+      it.fitGossip();
+    });
   }
 
   /// A step can add amnesia to another bug. Settings hold only one, so they keep that other bug.

@@ -31,11 +31,10 @@ public final class CommandLock {
   }
 
   public void run(Runnable command) {
-    call(
-        () -> {
-          command.run();
-          return true;
-        });
+    call(() -> {
+      command.run();
+      return true;
+    });
   }
 
   /// Runs a command, or throws [IllegalStateException] if the cluster is closed.
@@ -64,13 +63,12 @@ public final class CommandLock {
 
   /// Marks the cluster as closed and runs `end`. Later calls do nothing.
   public void close(Runnable end) {
-    run(
-        () -> {
-          if (!isClosed) {
-            isClosed = true;
-            end.run();
-          }
-        });
+    run(() -> {
+      if (!isClosed) {
+        isClosed = true;
+        end.run();
+      }
+    });
   }
 
   /// Returns whether the cluster is closed. The caller must hold the lock.

@@ -49,12 +49,11 @@ public final class PnCounter implements CounterState {
   /// Creates a counter from these entries, omitting any that equal [Tally#ZERO].
   public static PnCounter of(SortedMap<ActorId, Tally> entries) {
     var builder = new PnCounterBuilder(entries.size());
-    entries.forEach(
-        (actor, tally) -> {
-          if (!tally.equals(Tally.ZERO)) {
-            builder.add(actor, tally.increments(), tally.decrements());
-          }
-        });
+    entries.forEach((actor, tally) -> {
+      if (!tally.equals(Tally.ZERO)) {
+        builder.add(actor, tally.increments(), tally.decrements());
+      }
+    });
     return builder.build();
   }
 
@@ -299,11 +298,10 @@ public final class PnCounter implements CounterState {
   @Override
   public String toString() {
     var text = new StringBuilder("{");
-    forEach(
-        (actor, tally) ->
-            text.append(text.length() > 1 ? ", " : "")
-                .append(actor)
-                .append(": +" + tally.increments() + " -" + tally.decrements()));
+    forEach((actor, tally) ->
+        text.append(text.length() > 1 ? ", " : "")
+            .append(actor)
+            .append(": +" + tally.increments() + " -" + tally.decrements()));
     return text.append('}').toString();
   }
 

@@ -86,11 +86,10 @@ public enum Rule {
   /// Parses the [#keyword], [#storedName] or [#recordedName] of a built-in rule, ignoring case.
   public static Optional<Rule> parse(String text) {
     return BUILT_IN.stream()
-        .filter(
-            rule ->
-                rule.keyword().equalsIgnoreCase(text)
-                    || rule.storedName().equalsIgnoreCase(text)
-                    || rule.recordedName().equalsIgnoreCase(text.replace('-', '_')))
+        .filter(rule ->
+            rule.keyword().equalsIgnoreCase(text)
+                || rule.storedName().equalsIgnoreCase(text)
+                || rule.recordedName().equalsIgnoreCase(text.replace('-', '_')))
         .findFirst();
   }
 

@@ -53,15 +53,14 @@ public record BuggyState(PnCounter counter, long writtenNanos) {
   private static PnCounter sum(PnCounter one, PnCounter other) {
     var all = one.merge(other);
     var sum = new PnCounterBuilder(all.size());
-    all.forEach(
-        (actor, _) -> {
-          var left = one.tally(actor);
-          var right = other.tally(actor);
-          sum.add(
-              actor,
-              sum(left.increments(), right.increments()),
-              sum(left.decrements(), right.decrements()));
-        });
+    all.forEach((actor, _) -> {
+      var left = one.tally(actor);
+      var right = other.tally(actor);
+      sum.add(
+          actor,
+          sum(left.increments(), right.increments()),
+          sum(left.decrements(), right.decrements()));
+    });
     return sum.build();
   }
 

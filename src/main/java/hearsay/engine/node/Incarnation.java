@@ -76,12 +76,11 @@ final class Incarnation {
 
   PnCounter withoutOwn(PnCounter entries) {
     var others = new PnCounterBuilder(entries.size());
-    entries.forEach(
-        (other, tally) -> {
-          if (!other.equals(actor)) {
-            others.add(other, tally.increments(), tally.decrements());
-          }
-        });
+    entries.forEach((other, tally) -> {
+      if (!other.equals(actor)) {
+        others.add(other, tally.increments(), tally.decrements());
+      }
+    });
     return others.build();
   }
 

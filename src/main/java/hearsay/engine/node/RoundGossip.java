@@ -32,9 +32,8 @@ final class RoundGossip {
       case Event.MakeCalls(var draw) ->
           gossiper
               .call(draw, neighbours)
-              .ifPresent(
-                  call ->
-                      call.peers().forEach(peer -> outbox.sendEvenIfQuiet(peer, call.message())));
+              .ifPresent(call ->
+                  call.peers().forEach(peer -> outbox.sendEvenIfQuiet(peer, call.message())));
       case Event.ResumeRound resume -> {
         neighbours = resume.neighbours();
         gossiper.resumeRound(resume.state(), resume.uselessRounds(), resume.hasReply());

@@ -75,15 +75,14 @@ final class Mailbox {
 
   /// Passes the next [admitted][#admit] item to the handler. Returns false if there is none.
   boolean serve(Consumer<MailboxItem.Scheduled> handler) {
-    return queue.serve(
-        item -> {
-          switch (item) {
-            case MailboxItem.Arrival arrival -> release(arrival);
-            case MailboxItem.Notice _ -> isNoticeAdmitted = false;
-            case MailboxItem.Barrier _ -> {}
-          }
-          handler.accept(item);
-        });
+    return queue.serve(item -> {
+      switch (item) {
+        case MailboxItem.Arrival arrival -> release(arrival);
+        case MailboxItem.Notice _ -> isNoticeAdmitted = false;
+        case MailboxItem.Barrier _ -> {}
+      }
+      handler.accept(item);
+    });
   }
 
   /// Whether any item is queued. Only the consumer may call this.

@@ -28,11 +28,10 @@ final class PeerQueries {
     loop.run();
     return answer
         .orTimeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
-        .exceptionally(
-            _ -> {
-              LOG.warn("the node is too busy to list its peers; showing the last known list");
-              return last;
-            })
+        .exceptionally(_ -> {
+          LOG.warn("the node is too busy to list its peers; showing the last known list");
+          return last;
+        })
         .join();
   }
 

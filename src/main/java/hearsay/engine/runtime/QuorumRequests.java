@@ -105,12 +105,11 @@ public final class QuorumRequests {
     long id = lastId.incrementAndGet();
     var answer = new CompletableFuture<QuorumOutcome>();
     var _ =
-        answer.whenComplete(
-            (_, cancellation) -> {
-              if (cancellation != null) {
-                put(new Cancel(id));
-              }
-            });
+        answer.whenComplete((_, cancellation) -> {
+          if (cancellation != null) {
+            put(new Cancel(id));
+          }
+        });
     var request = new Request(id, level, host.nowNanos() + timeoutNanos, listener, answer);
     put(new Begin(request, call));
     return answer;

@@ -36,14 +36,13 @@ final class QueryParameters {
       return ConsistencyLevel.ONE;
     }
     return ConsistencyLevel.parse(text.get())
-        .orElseThrow(
-            () ->
-                HttpStatusException.badField(
-                    name,
-                    "'"
-                        + name
-                        + "' must be a positive number, majority, all or, for reads,"
-                        + " linearizable"));
+        .orElseThrow(() ->
+            HttpStatusException.badField(
+                name,
+                "'"
+                    + name
+                    + "' must be a positive number, majority, all or, for reads,"
+                    + " linearizable"));
   }
 
   /// Parses the `timeout` parameter.

@@ -59,12 +59,11 @@ public final class Timestamp {
   /// Returns the vector's entries that are not zero.
   public Map<String, Long> entries() {
     var entries = new LinkedHashMap<String, Long>();
-    indexes.forEach(
-        (node, index) -> {
-          if (index < counts.length && counts[index] > 0) {
-            entries.put(node, counts[index]);
-          }
-        });
+    indexes.forEach((node, index) -> {
+      if (index < counts.length && counts[index] > 0) {
+        entries.put(node, counts[index]);
+      }
+    });
     return Collections.unmodifiableMap(entries);
   }
 

@@ -230,13 +230,12 @@ public record Lineages(
   public Map<String, Tally> countByOrigin(OperationSet operations) {
     var result = new TreeMap<String, Tally>(NodeNames.ORDER);
     if (!operations.isEmpty()) {
-      byOrigin.forEach(
-          (node, its) -> {
-            var some = its.intersection(operations);
-            if (!some.isEmpty()) {
-              result.put(node, tally(some));
-            }
-          });
+      byOrigin.forEach((node, its) -> {
+        var some = its.intersection(operations);
+        if (!some.isEmpty()) {
+          result.put(node, tally(some));
+        }
+      });
     }
     return result;
   }
@@ -260,11 +259,10 @@ public record Lineages(
     var writers = countByOrigin(all.minus(shared));
     writers
         .keySet()
-        .removeIf(
-            node -> {
-              var own = byOrigin.getOrDefault(node, OperationSet.EMPTY);
-              return states.stream().noneMatch(it -> own.contains(it.last()));
-            });
+        .removeIf(node -> {
+          var own = byOrigin.getOrDefault(node, OperationSet.EMPTY);
+          return states.stream().noneMatch(it -> own.contains(it.last()));
+        });
     return writers;
   }
 

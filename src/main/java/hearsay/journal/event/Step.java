@@ -266,10 +266,8 @@ public sealed interface Step extends Command {
     /// Lists the groups as in "America: n1 n2 | n3", with the given spelling of names and nodes.
     public String sides(UnaryOperator<String> name, Function<Set<String>, String> nodes) {
       return IntStream.range(0, groups.size())
-          .mapToObj(
-              i ->
-                  (name(i).isEmpty() ? "" : name.apply(name(i)) + ": ")
-                      + nodes.apply(groups.get(i)))
+          .mapToObj(i ->
+              (name(i).isEmpty() ? "" : name.apply(name(i)) + ": ") + nodes.apply(groups.get(i)))
           .collect(joining(" | "));
     }
 

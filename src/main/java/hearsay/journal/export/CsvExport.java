@@ -31,27 +31,25 @@ final class CsvExport {
     var table = new CsvExport(names(range, start), start, out);
     table.header(range.journal().latest());
     table.row(range.startSeconds());
-    range.forEach(
-        entry -> {
-          var before = table.snapshot;
-          table.snapshot = before.with(entry);
-          if (table.snapshot.nodes() != before.nodes()
-              || (entry.event() instanceof JournalEvent.LinkEvent && before.hasSeenExternal())) {
-            table.row(range.seconds(entry));
-          }
-        });
+    range.forEach(entry -> {
+      var before = table.snapshot;
+      table.snapshot = before.with(entry);
+      if (table.snapshot.nodes() != before.nodes()
+          || (entry.event() instanceof JournalEvent.LinkEvent && before.hasSeenExternal())) {
+        table.row(range.seconds(entry));
+      }
+    });
   }
 
   private static List<String> names(ExportRange range, ClusterSnapshot start) throws IOException {
     var names = new TreeSet<>(NodeNames.ORDER);
     names.addAll(start.nodes().keySet());
     new ExportRange(range.journal(), range.from(), range.to(), part -> {})
-        .forEach(
-            entry -> {
-              if (entry.event() instanceof JournalEvent.NodeStarted started) {
-                names.add(started.node());
-              }
-            });
+        .forEach(entry -> {
+          if (entry.event() instanceof JournalEvent.NodeStarted started) {
+            names.add(started.node());
+          }
+        });
     return List.copyOf(names);
   }
 

@@ -136,10 +136,8 @@ final class GraphExport {
               snapshot
                   .rule()
                   .deliveryOrder()
-                  .map(
-                      it ->
-                          "operation-based counter, delivery: "
-                              + it.name().toLowerCase(Locale.ROOT))
+                  .map(it ->
+                      "operation-based counter, delivery: " + it.name().toLowerCase(Locale.ROOT))
                   .orElse("");
           case VERSIONED -> "versioned counter";
           case CART -> "cart: " + ruleName(snapshot);

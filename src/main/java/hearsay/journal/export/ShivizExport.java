@@ -43,15 +43,14 @@ public final class ShivizExport {
   static void write(ExportRange range, Appendable out) throws IOException {
     var log = new ShivizExport(range.journal().latest());
     out.append(EXPRESSION).append("\n\n");
-    range.forEach(
-        entry -> {
-          if (isNodeEvent(entry.event())) {
-            var stamped = log.clocks.take(entry);
-            if (stamped.isPresent()) {
-              out.append(log.text(stamped.get()));
-            }
-          }
-        });
+    range.forEach(entry -> {
+      if (isNodeEvent(entry.event())) {
+        var stamped = log.clocks.take(entry);
+        if (stamped.isPresent()) {
+          out.append(log.text(stamped.get()));
+        }
+      }
+    });
   }
 
   private static boolean isNodeEvent(JournalEvent event) {

@@ -47,17 +47,16 @@ public enum TextFormat {
   public void write(Journal journal, long from, long to, Appendable out, DoubleConsumer progress)
       throws IOException {
     var range = ExportRange.of(JournalCopy.of(journal), from, to, progress);
-    Language.inEnglish(
-        () -> {
-          switch (this) {
-            case CSV -> CsvExport.write(range, out);
-            case JSONL -> JsonLinesExport.write(range, out);
-            case SHIVIZ -> ShivizExport.write(range, out);
-            case DOT -> GraphExport.dot(range.journal().snapshotAt(range.to()), out);
-            case GRAPHML -> GraphExport.graphml(range.journal().snapshotAt(range.to()), out);
-          }
-          return out;
-        });
+    Language.inEnglish(() -> {
+      switch (this) {
+        case CSV -> CsvExport.write(range, out);
+        case JSONL -> JsonLinesExport.write(range, out);
+        case SHIVIZ -> ShivizExport.write(range, out);
+        case DOT -> GraphExport.dot(range.journal().snapshotAt(range.to()), out);
+        case GRAPHML -> GraphExport.graphml(range.journal().snapshotAt(range.to()), out);
+      }
+      return out;
+    });
     progress.accept(1);
   }
 

@@ -192,10 +192,9 @@ final class SessionTypes extends SimpleModule {
               item -> Stream.of(new Operation.Add(item), new Operation.Remove(item)))
           .filter(operation -> operation.toString().equals(text))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new IllegalArgumentException(
-                      "an operation must be a number or a text such as +milk"));
+          .orElseThrow(() ->
+              new IllegalArgumentException(
+                  "an operation must be a number or a text such as +milk"));
     }
   }
 

@@ -87,10 +87,9 @@ final class ShivizLayout {
   /// Whether the line has a clock that is not merely quoted inside a JSON object.
   static boolean hasClock(String text) {
     return readings(text).stream()
-        .anyMatch(
-            line ->
-                !line.host().isEmpty()
-                    && !(line.clock().contains("\\\"") && line.prefix().contains("{\"")));
+        .anyMatch(line ->
+            !line.host().isEmpty()
+                && !(line.clock().contains("\\\"") && line.prefix().contains("{\"")));
   }
 
   /// Reads the line with its first and with its last JSON object as the clock.
@@ -135,19 +134,18 @@ final class ShivizLayout {
     }
     int offset = isInline || clocks.isEmpty() ? 0 : textOffset(found);
     var entries = new ArrayList<ShivizTrace.Entry>();
-    clocks.forEach(
-        (index, line) -> {
-          var text = text(index + offset);
-          int other = text.isEmpty() ? index : index + offset;
-          var inline = line.suffix().isEmpty() ? line.prefix() : line.suffix();
-          entries.add(
-              new ShivizTrace.Entry(
-                  Math.min(index, other),
-                  Math.max(index, other),
-                  line.host(),
-                  line.clock(),
-                  isInline ? inline : text));
-        });
+    clocks.forEach((index, line) -> {
+      var text = text(index + offset);
+      int other = text.isEmpty() ? index : index + offset;
+      var inline = line.suffix().isEmpty() ? line.prefix() : line.suffix();
+      entries.add(
+          new ShivizTrace.Entry(
+              Math.min(index, other),
+              Math.max(index, other),
+              line.host(),
+              line.clock(),
+              isInline ? inline : text));
+    });
     return entries;
   }
 
@@ -174,13 +172,12 @@ final class ShivizLayout {
     Set<Stamp> stamps = usual.values().stream().map(line -> line.stamp(0)).collect(toSet());
     clocks
         .entrySet()
-        .removeIf(
-            each ->
-                !usual.containsKey(each.getKey())
-                    && (usual.containsKey(neighbour(each.getKey(), -1))
-                        || usual.containsKey(neighbour(each.getKey(), 1)))
-                    && (stamps.contains(each.getValue().stamp(0))
-                        || !stamps.contains(each.getValue().stamp(1))));
+        .removeIf(each ->
+            !usual.containsKey(each.getKey())
+                && (usual.containsKey(neighbour(each.getKey(), -1))
+                    || usual.containsKey(neighbour(each.getKey(), 1)))
+                && (stamps.contains(each.getValue().stamp(0))
+                    || !stamps.contains(each.getValue().stamp(1))));
   }
 
   /// In a log whose events have texts, takes a line between two clocks as text if it does not fit

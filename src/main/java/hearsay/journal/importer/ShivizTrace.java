@@ -154,14 +154,13 @@ final class ShivizTrace {
   private List<Entry> entries(List<MatchResult> matches) {
     var starts = lineStarts();
     return matches.stream()
-        .map(
-            match ->
-                new Entry(
-                    lineAt(starts, match.start()),
-                    lineAt(starts, match.end() - 1),
-                    group(match, "host"),
-                    group(match, "clock"),
-                    group(match, "event")))
+        .map(match ->
+            new Entry(
+                lineAt(starts, match.start()),
+                lineAt(starts, match.end() - 1),
+                group(match, "host"),
+                group(match, "clock"),
+                group(match, "event")))
         .toList();
   }
 

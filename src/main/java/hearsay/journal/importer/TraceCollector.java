@@ -187,9 +187,8 @@ final class TraceCollector {
     if (!problems.isEmpty()) {
       all.add(TEXTS.get("trace.left_out", skipped, String.join("; ", problems)));
     }
-    skippedFields.forEach(
-        (field, skips) ->
-            all.add(TEXTS.get("trace.field_left_out", skips.count(), field, skips.firstProblem())));
+    skippedFields.forEach((field, skips) ->
+        all.add(TEXTS.get("trace.field_left_out", skips.count(), field, skips.firstProblem())));
     all.addAll(warnings);
     return String.join(" ", all);
   }

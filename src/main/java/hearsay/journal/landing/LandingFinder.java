@@ -116,14 +116,12 @@ public final class LandingFinder {
   private static Optional<Exchange> exchange(@Nullable Told told, ClusterSnapshot now) {
     return Optional.ofNullable(told)
         .map(Told::exchange)
-        .filter(
-            it ->
-                it.outcome().map(Exchange.Leg::delivery).stream()
-                    .allMatch(
-                        delivery ->
-                            now.node(delivery.link().to())
-                                .filter(node -> node.state().equals(delivery.after()))
-                                .isPresent()));
+        .filter(it ->
+            it.outcome().map(Exchange.Leg::delivery).stream()
+                .allMatch(delivery ->
+                    now.node(delivery.link().to())
+                        .filter(node -> node.state().equals(delivery.after()))
+                        .isPresent()));
   }
 
   private List<Landing> moving(ClusterSnapshot now, Set<Transit> pinned) {

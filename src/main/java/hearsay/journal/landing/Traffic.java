@@ -76,11 +76,10 @@ final class Traffic {
     start.flights().values().stream()
         .filter(it -> !it.isExternal())
         .sorted(Transit.BY_ARRIVAL)
-        .forEach(
-            it -> {
-              var lineage = lineages.resolve(it.lineage());
-              add(it, lineage.origin() == null ? lineage.operations() : null);
-            });
+        .forEach(it -> {
+          var lineage = lineages.resolve(it.lineage());
+          add(it, lineage.origin() == null ? lineage.operations() : null);
+        });
   }
 
   @Nullable Transit find(FrameKey frame) {

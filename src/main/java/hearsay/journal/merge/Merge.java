@@ -77,9 +77,8 @@ record Merge(
       held.stream().filter(state::lacks).forEach(received::add);
     }
     return Optional.of(new Merge(before, now, sides, states.stream().distinct().toList(), received))
-        .filter(
-            it ->
-                it.isExplainedBySides() && (it.isTie() || received.stream().anyMatch(it::hasAll)));
+        .filter(it ->
+            it.isExplainedBySides() && (it.isTie() || received.stream().anyMatch(it::hasAll)));
   }
 
   private static List<NodeSnapshot> members(Group side, ClusterSnapshot snapshot) {
@@ -92,14 +91,12 @@ record Merge(
     var knowledge = before.knowledge();
     return members.stream()
         .max(Comparator.comparing(node -> node.state().version()))
-        .filter(
-            newest ->
-                members.stream()
-                    .filter(it -> !it.state().equals(newest.state()))
-                    .allMatch(
-                        it ->
-                            it.state().lacks(newest.state())
-                                && knowledge.applied(newest).containsAll(knowledge.applied(it))))
+        .filter(newest ->
+            members.stream()
+                .filter(it -> !it.state().equals(newest.state()))
+                .allMatch(it ->
+                    it.state().lacks(newest.state())
+                        && knowledge.applied(newest).containsAll(knowledge.applied(it))))
         .map(NodeSnapshot::state);
   }
 

@@ -115,10 +115,9 @@ public record ShownSides(
         .flatMap(name -> origin.node(name).stream())
         .map(NodeSnapshot::state)
         .distinct()
-        .anyMatch(
-            brought ->
-                held.stream().anyMatch(it -> it.lacks(brought))
-                    && !held.stream().allMatch(it -> it.lacks(brought)));
+        .anyMatch(brought ->
+            held.stream().anyMatch(it -> it.lacks(brought))
+                && !held.stream().allMatch(it -> it.lacks(brought)));
   }
 
   /// Messages and rounds that wait for the user still count as gossip.

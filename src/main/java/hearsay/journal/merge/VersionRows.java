@@ -125,11 +125,10 @@ final class VersionRows {
       return List.of(cell(all, fate, Description.Cell.NEUTRAL));
     }
     var cells = new ArrayList<Cell>();
-    byNode.forEach(
-        (node, tally) -> {
-          var text = merge.before().names().name(node) + " " + NodeNames.signed(tally);
-          cells.add(cell(text, fate, Replicas.colour(node)));
-        });
+    byNode.forEach((node, tally) -> {
+      var text = merge.before().names().name(node) + " " + NodeNames.signed(tally);
+      cells.add(cell(text, fate, Replicas.colour(node)));
+    });
     return cells;
   }
 

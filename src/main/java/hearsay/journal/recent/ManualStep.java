@@ -112,9 +112,8 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
   public boolean isDuplicate() {
     return delivery().stream()
         .map(it -> it.frame().original())
-        .anyMatch(
-            frame ->
-                earlier(FrameDelivered.class).anyMatch(it -> it.frame().original().equals(frame)));
+        .anyMatch(frame ->
+            earlier(FrameDelivered.class).anyMatch(it -> it.frame().original().equals(frame)));
   }
 
   /// The events of one type that precede this step, newest first.

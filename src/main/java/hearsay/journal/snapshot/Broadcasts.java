@@ -142,10 +142,8 @@ public record Broadcasts(ClusterSnapshot snapshot, DeliveryOrder order, Broadcas
   private OperationSet carried(Stream<InFlightMessage> flights) {
     return ledger.numbers(
         flights
-            .filter(
-                it ->
-                    snapshot.canArrive(it)
-                        || it.awaitsRestartOf(snapshot.nodes().get(it.link().to())))
+            .filter(it ->
+                snapshot.canArrive(it) || it.awaitsRestartOf(snapshot.nodes().get(it.link().to())))
             .flatMap(it -> it.message().operations().stream()));
   }
 

@@ -290,9 +290,8 @@ final class ClusterFold {
     environment.stateChanged(event.node());
     var update = event.update();
     if (update != null) {
-      operations.updateCart(
-          cart ->
-              cart.with(new CartLedger.Entry(update, event.before().history()), this::histories));
+      operations.updateCart(cart ->
+          cart.with(new CartLedger.Entry(update, event.before().history()), this::histories));
       advanceClock(update.timeMillis() - node.clockOffsetMillis());
     } else if (!wasClicked) {
       var counted = new Tally(event.increments(), event.decrements());

@@ -19,16 +19,14 @@ public record DiscardedWrite(Update update, boolean hadSeenWinner) {
     var seen =
         ledger.entries().reversed().stream().filter(it -> it.update().isIn(history)).toList();
     return seen.stream()
-        .filter(
-            it ->
-                stamp.equals(new Basis.Timestamp(it.update().timeMillis(), it.update().replica())))
+        .filter(it ->
+            stamp.equals(new Basis.Timestamp(it.update().timeMillis(), it.update().replica())))
         .findFirst()
-        .flatMap(
-            winner ->
-                seen.stream()
-                    .filter(it -> it.update().replica().equals(replica))
-                    .filter(it -> !it.equals(winner) && !it.update().isIn(winner.seen()))
-                    .findFirst()
-                    .map(it -> new DiscardedWrite(it.update(), winner.update().isIn(it.seen()))));
+        .flatMap(winner ->
+            seen.stream()
+                .filter(it -> it.update().replica().equals(replica))
+                .filter(it -> !it.equals(winner) && !it.update().isIn(winner.seen()))
+                .findFirst()
+                .map(it -> new DiscardedWrite(it.update(), winner.update().isIn(it.seen()))));
   }
 }

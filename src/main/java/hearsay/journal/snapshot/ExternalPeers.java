@@ -39,14 +39,11 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
         && snapshot.nodes().values().stream()
             .limit(1)
             .map(node -> PnOperations.of(node.state()))
-            .allMatch(
-                state ->
-                    IntStream.range(0, state.size())
-                        .mapToObj(state::actorAt)
-                        .allMatch(
-                            actor ->
-                                ours.containsKey(actor)
-                                    || snapshot.nodes().containsKey(actor.name())));
+            .allMatch(state ->
+                IntStream.range(0, state.size())
+                    .mapToObj(state::actorAt)
+                    .allMatch(actor ->
+                        ours.containsKey(actor) || snapshot.nodes().containsKey(actor.name())));
   }
 
   PnCounter mergedState() {

@@ -189,9 +189,8 @@ record Groups(
   /// Whether each side passes its letter to one of its fragments, and these stay in order.
   private boolean keepsSides(Seating next) {
     return next.seats().stream()
-        .filter(
-            seat ->
-                seat.nodes().stream().anyMatch(it -> indexOf.getOrDefault(it, -1) == seat.index()))
+        .filter(seat ->
+            seat.nodes().stream().anyMatch(it -> indexOf.getOrDefault(it, -1) == seat.index()))
         .map(Seat::index)
         .toList()
         .equals(seats().stream().map(Seat::index).toList());
@@ -215,11 +214,10 @@ record Groups(
     }
     return components.stream()
         .sorted(Comparator.comparingInt(index))
-        .map(
-            it -> {
-              int own = index.applyAsInt(it);
-              return new Group(own, it.members(), sources.getOrDefault(own, Set.of()));
-            })
+        .map(it -> {
+          int own = index.applyAsInt(it);
+          return new Group(own, it.members(), sources.getOrDefault(own, Set.of()));
+        })
         .toList();
   }
 }

@@ -46,11 +46,10 @@ public record Knowledge(ClusterSnapshot snapshot) {
     return snapshot
         .broadcasts()
         .map(it -> UpdateSet.of(it.ledger().numbers(flight.message().operations().stream())))
-        .orElseGet(
-            () ->
-                new UpdateSet(
-                    PnOperations.carried(flight.message()),
-                    lineages().resolve(flight.lineage()).operations()));
+        .orElseGet(() ->
+            new UpdateSet(
+                PnOperations.carried(flight.message()),
+                lineages().resolve(flight.lineage()).operations()));
   }
 
   public UpdateSet acknowledged() {
@@ -105,13 +104,12 @@ public record Knowledge(ClusterSnapshot snapshot) {
 
   private static Stream<KnownUpdate> numbered(OperationRequest request) {
     return Stream.ofNullable(request.applied())
-        .map(
-            it ->
-                new KnownUpdate(
-                    request.node(),
-                    request.operation().tally(),
-                    UpdateSet.of(it.numbers()),
-                    UpdateSet.of(it.causalPast())));
+        .map(it ->
+            new KnownUpdate(
+                request.node(),
+                request.operation().tally(),
+                UpdateSet.of(it.numbers()),
+                UpdateSet.of(it.causalPast())));
   }
 
   /// Counts the updates that a node has applied. An operation that it applied twice counts twice,

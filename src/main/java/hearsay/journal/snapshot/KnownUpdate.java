@@ -24,14 +24,13 @@ public record KnownUpdate(String author, Tally amount, UpdateSet itself, UpdateS
   /// Returns all operations of a ledger, oldest first.
   public static Stream<KnownUpdate> allOf(BroadcastLedger ledger) {
     return IntStream.range(0, ledger.entries().size())
-        .mapToObj(
-            index -> {
-              var entry = ledger.entries().get(index);
-              return new KnownUpdate(
-                  entry.operation().author().name(),
-                  entry.operation().tally(),
-                  UpdateSet.of(OperationSet.range(index, index + 1)),
-                  UpdateSet.of(entry.seen()));
-            });
+        .mapToObj(index -> {
+          var entry = ledger.entries().get(index);
+          return new KnownUpdate(
+              entry.operation().author().name(),
+              entry.operation().tally(),
+              UpdateSet.of(OperationSet.range(index, index + 1)),
+              UpdateSet.of(entry.seen()));
+        });
   }
 }

@@ -83,9 +83,8 @@ public final class LostUpdates {
     var holders = new LinkedHashMap<OperationSet, Integer>();
     running.forEach(node -> holders.merge(lineages.heldBy(node.name()), 1, Integer::sum));
     if (isManual) {
-      running.forEach(
-          node ->
-              holders.keySet().removeIf(it -> !lineages.causalPastOf(node.name()).containsAll(it)));
+      running.forEach(node ->
+          holders.keySet().removeIf(it -> !lineages.causalPastOf(node.name()).containsAll(it)));
       if (holders.isEmpty()) {
         return lineages;
       }

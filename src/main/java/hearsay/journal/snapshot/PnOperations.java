@@ -111,13 +111,12 @@ public final class PnOperations {
   /// Returns the operations in `wanted` that are not in `known`.
   public static Map<ActorId, Tally> missing(PnCounter known, Map<ActorId, Tally> wanted) {
     var missing = new TreeMap<ActorId, Tally>();
-    wanted.forEach(
-        (actor, tally) -> {
-          var lack = minus(tally, known.tally(actor));
-          if (!lack.equals(Tally.ZERO)) {
-            missing.put(actor, lack);
-          }
-        });
+    wanted.forEach((actor, tally) -> {
+      var lack = minus(tally, known.tally(actor));
+      if (!lack.equals(Tally.ZERO)) {
+        missing.put(actor, lack);
+      }
+    });
     return missing;
   }
 

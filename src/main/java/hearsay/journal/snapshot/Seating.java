@@ -59,9 +59,8 @@ record Seating(List<Seat> seats) {
   static boolean isAnySpread(List<Set<String>> sets, List<Set<String>> others) {
     var positions = positions(others);
     return sets.stream()
-        .anyMatch(
-            set ->
-                set.stream().map(positions::get).filter(Objects::nonNull).distinct().count() > 1);
+        .anyMatch(set ->
+            set.stream().map(positions::get).filter(Objects::nonNull).distinct().count() > 1);
   }
 
   List<Set<String>> nodes() {
@@ -132,11 +131,10 @@ record Seating(List<Seat> seats) {
       List<Seat> seats, Map<String, Integer> shown, UsualPlaces usual) {
     var turned = usual.facing(seats);
     return IntStream.range(0, seats.size())
-        .mapToObj(
-            i -> {
-              var parts = seats.get(i).nodes().stream().map(shown::get).filter(Objects::nonNull);
-              return parts.distinct().count() > 1 ? turned.get(i) : seats.get(i);
-            })
+        .mapToObj(i -> {
+          var parts = seats.get(i).nodes().stream().map(shown::get).filter(Objects::nonNull);
+          return parts.distinct().count() > 1 ? turned.get(i) : seats.get(i);
+        })
         .toList();
   }
 

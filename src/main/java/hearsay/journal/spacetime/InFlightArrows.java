@@ -62,10 +62,9 @@ final class InFlightArrows {
       return List.of();
     }
     sweptNanos = entry.atNanos();
-    return matching(
-        arrow ->
-            !arrow.isManual()
-                && arrow.dueNanos() + (arrow.isExternal() ? 0 : LINGER_NANOS) <= entry.atNanos());
+    return matching(arrow ->
+        !arrow.isManual()
+            && arrow.dueNanos() + (arrow.isExternal() ? 0 : LINGER_NANOS) <= entry.atNanos());
   }
 
   List<Arrow> involving(String node) {

@@ -43,9 +43,8 @@ public final class CarriedOperation {
       Journal journal, long sentPosition, Predicate<JournalEvent.OperationsApplied> isSought) {
     return JournalPages.backward(journal, sentPosition)
         .limit(MAX_BACK)
-        .filter(
-            entry ->
-                entry.event() instanceof JournalEvent.OperationsApplied it && isSought.test(it))
+        .filter(entry ->
+            entry.event() instanceof JournalEvent.OperationsApplied it && isSought.test(it))
         .mapToLong(JournalEntry::position)
         .findFirst();
   }

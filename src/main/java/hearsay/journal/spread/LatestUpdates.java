@@ -53,24 +53,22 @@ public final class LatestUpdates {
     var from =
         JournalPages.backward(journal, position)
             .limit(MAX_BACK)
-            .filter(
-                entry ->
-                    entry.event() instanceof JournalEvent.OperationClicked
-                        || isExternalUpdate(entry.event()))
+            .filter(entry ->
+                entry.event() instanceof JournalEvent.OperationClicked
+                    || isExternalUpdate(entry.event()))
             .limit(operations)
             .mapToLong(JournalEntry::position)
             .min();
     if (from.isPresent()) {
       var previous = new AtomicReference<>(ClusterSnapshot.EMPTY);
       JournalPages.forward(journal, from.getAsLong(), position)
-          .forEach(
-              entry ->
-                  updates.accept(
-                      entry,
-                      entry.event() instanceof JournalEvent.OperationsApplied
-                          ? previous.updateAndGet(
-                              near -> journal.snapshotAt(entry.position() + 1, near))
-                          : ClusterSnapshot.EMPTY));
+          .forEach(entry ->
+              updates.accept(
+                  entry,
+                  entry.event() instanceof JournalEvent.OperationsApplied
+                      ? previous.updateAndGet(
+                          near -> journal.snapshotAt(entry.position() + 1, near))
+                      : ClusterSnapshot.EMPTY));
     }
     return updates;
   }

@@ -29,12 +29,11 @@ public final class RumourQuery implements IncrementalQuery<Rumour> {
   public static Optional<RumourQuery> of(Journal journal, long position) {
     return journal
         .find(position)
-        .flatMap(
-            entry ->
-                entry.event() instanceof JournalEvent.OperationsApplied applied
-                        && applied.createsUpdate()
-                    ? Optional.of(new RumourQuery(journal, entry, applied))
-                    : Optional.empty());
+        .flatMap(entry ->
+            entry.event() instanceof JournalEvent.OperationsApplied applied
+                    && applied.createsUpdate()
+                ? Optional.of(new RumourQuery(journal, entry, applied))
+                : Optional.empty());
   }
 
   @Override

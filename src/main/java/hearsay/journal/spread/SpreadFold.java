@@ -57,10 +57,8 @@ final class SpreadFold {
         && (request.batch() == other.request.batch()
             || now.groups().stream()
                 .map(Group::members)
-                .anyMatch(
-                    members ->
-                        members.contains(request.node())
-                            && members.contains(other.request.node())));
+                .anyMatch(members ->
+                    members.contains(request.node()) && members.contains(other.request.node())));
   }
 
   /// Whether the event ends the tracking of this operation. Tracking ends if a node joins after the

@@ -26,9 +26,8 @@ public final class ExplicitRounds {
       if (!all.isEmpty() && before.rounds().isOn() && !Settling.isSettled(before)) {
         JournalPages.forward(journal, all.getLast().end(), step.begin())
             .filter(entry -> entry.event() instanceof JournalEvent.GossipRoundBegan)
-            .map(
-                entry ->
-                    new TakenStep(new Step.Round(null), entry.position(), entry.position() + 1))
+            .map(entry ->
+                new TakenStep(new Step.Round(null), entry.position(), entry.position() + 1))
             .forEach(all::add);
         if (step.step().interruptsRound()
             && !before.rounds().isOpen()

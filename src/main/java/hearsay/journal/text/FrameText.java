@@ -76,9 +76,8 @@ public final class FrameText {
     for (var outcome : Handling.Outcome.values()) {
       var operations =
           Handlings.of(delivered, outcome).stream()
-              .map(
-                  it ->
-                      TEXTS.get("handled.whose", it.author().name(), NodeNames.signed(it.tally())))
+              .map(it ->
+                  TEXTS.get("handled.whose", it.author().name(), NodeNames.signed(it.tally())))
               .toList();
       if (!operations.isEmpty()) {
         var isCounted =

@@ -97,22 +97,20 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
     var together = new LinkedHashMap<Map.Entry<String, Tally>, List<String>>();
     for (var node : snapshot.running()) {
       PnOperations.byNode(PnOperations.missing(acknowledged, PnOperations.of(node.state())))
-          .forEach(
-              (of, excess) ->
-                  together
-                      .computeIfAbsent(Map.entry(of, excess), any -> new ArrayList<>())
-                      .add(node.name()));
+          .forEach((of, excess) ->
+              together
+                  .computeIfAbsent(Map.entry(of, excess), any -> new ArrayList<>())
+                  .add(node.name()));
     }
     var lines = new ArrayList<String>();
-    together.forEach(
-        (excess, nodes) ->
-            lines.add(
-                TEXTS.get(
-                    "exceeds",
-                    NodeNames.list(nodes),
-                    nodes.size(),
-                    NodeNames.signed(excess.getValue()),
-                    NodeNames.printable(excess.getKey()))));
+    together.forEach((excess, nodes) ->
+        lines.add(
+            TEXTS.get(
+                "exceeds",
+                NodeNames.list(nodes),
+                nodes.size(),
+                NodeNames.signed(excess.getValue()),
+                NodeNames.printable(excess.getKey()))));
     return lines;
   }
 
@@ -147,10 +145,9 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
   public static List<String> dissenters(ClusterSnapshot snapshot) {
     var hashes = snapshot.running().stream().map(node -> node.state().hash()).distinct().toList();
     return present(snapshot)
-        .filter(
-            node ->
-                snapshot.external().isUnreachable(node)
-                    || (hashes.size() == 1 && !hashes.contains(node.shownHash())))
+        .filter(node ->
+            snapshot.external().isUnreachable(node)
+                || (hashes.size() == 1 && !hashes.contains(node.shownHash())))
         .map(NodeSnapshot::name)
         .toList();
   }

@@ -104,11 +104,10 @@ record InjectedBugConvergenceCheck(
   /// included.
   private Stream<LinkSnapshot> linksWithPendingUpdates(List<NodeSnapshot> senders) {
     return senders.stream()
-        .flatMap(
-            from ->
-                running.stream()
-                    .filter(to -> !hasUpdatesOf(to, from))
-                    .flatMap(to -> snapshot.link(new Link(from.name(), to.name())).stream()));
+        .flatMap(from ->
+            running.stream()
+                .filter(to -> !hasUpdatesOf(to, from))
+                .flatMap(to -> snapshot.link(new Link(from.name(), to.name())).stream()));
   }
 
   private static boolean hasUpdatesOf(NodeSnapshot node, NodeSnapshot sender) {

@@ -76,9 +76,8 @@ final class MissingOperations {
       return total;
     }
     var made = new HashMap<>(snapshot.operations().acknowledged());
-    made.replaceAll(
-        (actor, all) ->
-            PnOperations.minus(all, PnOperations.minus(all, total.totals().tally(actor))));
+    made.replaceAll((actor, all) ->
+        PnOperations.minus(all, PnOperations.minus(all, total.totals().tally(actor))));
     return UpdateSet.of(PnOperations.of(made));
   }
 

@@ -87,10 +87,9 @@ public record PendingTie(OperationSet updates) {
   private static boolean haveAnyMet(Map<OperationSet, OperationSet> heard) {
     var lasts = heard.keySet().stream().map(OperationSet::last).toList();
     return heard.entrySet().stream()
-        .anyMatch(
-            it ->
-                lasts.stream()
-                    .anyMatch(last -> last != it.getKey().last() && it.getValue().contains(last)));
+        .anyMatch(it ->
+            lasts.stream()
+                .anyMatch(last -> last != it.getKey().last() && it.getValue().contains(last)));
   }
 
   /// Whether the next message on a link makes two states meet for the first time.

@@ -101,11 +101,10 @@ final class VerdictDescription {
               "lost",
               NodeNames.joinTruncated(
                   updates.stream()
-                      .map(
-                          update ->
-                              NodeNames.printable(update.replica().name())
-                                  + ": "
-                                  + CartNames.operation(update.operation()))
+                      .map(update ->
+                          NodeNames.printable(update.replica().name())
+                              + ": "
+                              + CartNames.operation(update.operation()))
                       .toList()));
       case Verdict.CartDiverged _ -> texts.get("diverged");
     };
@@ -131,9 +130,8 @@ final class VerdictDescription {
   private static String named(Map<String, Tally> operations) {
     return NodeNames.joinTruncated(
         operations.entrySet().stream()
-            .map(
-                entry ->
-                    NodeNames.printable(entry.getKey()) + ": " + NodeNames.signed(entry.getValue()))
+            .map(entry ->
+                NodeNames.printable(entry.getKey()) + ": " + NodeNames.signed(entry.getValue()))
             .toList());
   }
 }

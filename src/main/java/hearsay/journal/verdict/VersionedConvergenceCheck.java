@@ -147,13 +147,12 @@ final class VersionedConvergenceCheck {
   private Verdict cutOff(PartitionAnalysis cut) {
     var held =
         snapshot.groups().stream().map(group -> LostUpdates.heldBy(group, lineages)).toList();
-    return cut.verdict(
-        (one, others) ->
-            others.stream()
-                .mapToObj(held::get)
-                .reduce(OperationSet.EMPTY, OperationSet::union)
-                .minus(held.get(one))
-                .size());
+    return cut.verdict((one, others) ->
+        others.stream()
+            .mapToObj(held::get)
+            .reduce(OperationSet.EMPTY, OperationSet::union)
+            .minus(held.get(one))
+            .size());
   }
 
   private boolean isHigherInFlight() {

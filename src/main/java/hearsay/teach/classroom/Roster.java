@@ -92,9 +92,8 @@ final class Roster {
     // Free the old seat of a laptop that has restarted.
     seats
         .values()
-        .removeIf(
-            seat ->
-                seat.isSilent(nowNanos) && seat.address().equals(from) && seat.name().equals(name));
+        .removeIf(seat ->
+            seat.isSilent(nowNanos) && seat.address().equals(from) && seat.name().equals(name));
     if (!from.equals(teacherAddress)
         && seats.values().stream().filter(seat -> seat.address().equals(from)).count()
             >= MAX_PER_ADDRESS) {
@@ -122,9 +121,8 @@ final class Roster {
   private String uniqueName(String name) {
     return IntStream.iterate(1, number -> number + 1)
         .mapToObj(number -> number == 1 ? name : name + " " + number)
-        .filter(
-            wanted ->
-                seats.values().stream().noneMatch(seat -> seat.name().equalsIgnoreCase(wanted)))
+        .filter(wanted ->
+            seats.values().stream().noneMatch(seat -> seat.name().equalsIgnoreCase(wanted)))
         .findFirst()
         .orElseThrow();
   }

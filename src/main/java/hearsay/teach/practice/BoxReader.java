@@ -83,12 +83,11 @@ record BoxReader(
       case STATE ->
           state
               .get()
-              .map(
-                  it ->
-                      switch (it.node().state()) {
-                        case CartState cart -> new Value.Cart(cart.items());
-                        case CounterState counter -> new Value.Count(counter.value());
-                      });
+              .map(it ->
+                  switch (it.node().state()) {
+                    case CartState cart -> new Value.Cart(cart.items());
+                    case CounterState counter -> new Value.Count(counter.value());
+                  });
       case NONE, DETAIL, BOXES -> Optional.empty();
     };
   }

@@ -121,11 +121,10 @@ record BufferSolver(Vectors nodes, DeliveryOrder order)
         .filter(it -> it.event().update() != null && nodes.replica(it.event()).equals(author))
         .filter(it -> it.after().buffer().delivered(author) == number)
         .map(Move::event)
-        .map(
-            it ->
-                it.message().name().isEmpty()
-                    ? TEXTS.get("event.update", it.name())
-                    : it.message().name())
+        .map(it ->
+            it.message().name().isEmpty()
+                ? TEXTS.get("event.update", it.name())
+                : it.message().name())
         .findFirst()
         .orElse("");
   }

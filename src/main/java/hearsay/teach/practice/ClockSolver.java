@@ -78,11 +78,10 @@ record ClockSolver(Vectors nodes, boolean isVector, boolean hasBuffer)
         WrongRule.atReceive(
             Slip.WRONG_ENTRY, (move, send) -> tick(send.event(), merged(move, Math::max))));
     IntStream.range(0, nodes.size())
-        .forEach(
-            entry ->
-                rules.add(
-                    WrongRule.of(
-                        Slip.WRONG_ENTRY, move -> Vectors.raised(merged(move, Math::max), entry))));
+        .forEach(entry ->
+            rules.add(
+                WrongRule.of(
+                    Slip.WRONG_ENTRY, move -> Vectors.raised(merged(move, Math::max), entry))));
     return rules;
   }
 

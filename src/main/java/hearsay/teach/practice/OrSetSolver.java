@@ -85,19 +85,17 @@ record OrSetSolver(Vectors nodes) implements TopicSolver<CartNode> {
           it -> !it.event().equals(send.event()) && !move.before().updates().contains(it));
     }
     var node = new CartNode(after.state(), after.items(), after.version(), known);
-    return node.showing(
-        item ->
-            updates(node, item, true)
-                .anyMatch(add -> updates(node, item, false).noneMatch(it -> it.hasSeen(add))));
+    return node.showing(item ->
+        updates(node, item, true)
+            .anyMatch(add -> updates(node, item, false).noneMatch(it -> it.hasSeen(add))));
   }
 
   /// Keeps an item only if one of its adds has seen all of its removes.
   private static Set<Item> ifRemoveWins(CartNode node) {
     return node.items().stream()
-        .filter(
-            item ->
-                updates(node, item, true)
-                    .anyMatch(add -> updates(node, item, false).allMatch(add::hasSeen)))
+        .filter(item ->
+            updates(node, item, true)
+                .anyMatch(add -> updates(node, item, false).allMatch(add::hasSeen)))
         .collect(Collectors.toSet());
   }
 
@@ -127,10 +125,9 @@ record OrSetSolver(Vectors nodes) implements TopicSolver<CartNode> {
             .orElseThrow();
     var adds =
         updates(node, item, true)
-            .filter(
-                add ->
-                    !node.items().contains(item)
-                        || updates(node, item, false).noneMatch(it -> it.hasSeen(add)));
+            .filter(add ->
+                !node.items().contains(item)
+                    || updates(node, item, false).noneMatch(it -> it.hasSeen(add)));
     var addNames = names(adds);
     var kind = node.items().contains(item) ? "kept" : addNames.isEmpty() ? "unknown" : "removed";
     return TEXTS.get(
@@ -155,10 +152,9 @@ record OrSetSolver(Vectors nodes) implements TopicSolver<CartNode> {
   public boolean follows(Move<CartNode> move, Boxes typed) {
     return Stream.of(Item.values())
         .filter(item -> isWrong(move, item, typed))
-        .allMatch(
-            item ->
-                isAdd(move, item).isEmpty()
-                    && move.inputs().anyMatch(input -> isWrong(input, item, typed)));
+        .allMatch(item ->
+            isAdd(move, item).isEmpty()
+                && move.inputs().anyMatch(input -> isWrong(input, item, typed)));
   }
 
   private static boolean isWrong(Move<CartNode> move, Item item, Boxes typed) {

@@ -68,13 +68,12 @@ public record Problem(
     var seen = new HashSet<List<String>>();
     return IntStream.iterate(1, n -> n + 1)
         .boxed()
-        .<Problem>mapMulti(
-            (n, series) -> {
-              var problem = of(topic, difficulty, n == 1 ? seed : seed.strip() + "-" + n);
-              if (seen.add(problem.steps) || n > SEEDS_PER_PROBLEM * count) {
-                series.accept(problem);
-              }
-            })
+        .<Problem>mapMulti((n, series) -> {
+          var problem = of(topic, difficulty, n == 1 ? seed : seed.strip() + "-" + n);
+          if (seen.add(problem.steps) || n > SEEDS_PER_PROBLEM * count) {
+            series.accept(problem);
+          }
+        })
         .limit(count);
   }
 
@@ -88,13 +87,12 @@ public record Problem(
     }
     var seen = new HashSet<List<String>>();
     return Stream.generate(seeds)
-        .<Problem>mapMulti(
-            (seed, problems) -> {
-              var moves = moves(topic, difficulty, seed);
-              if (moves.exposesWrongRules()) {
-                problems.accept(of(topic, difficulty, seed, moves));
-              }
-            })
+        .<Problem>mapMulti((seed, problems) -> {
+          var moves = moves(topic, difficulty, seed);
+          if (moves.exposesWrongRules()) {
+            problems.accept(of(topic, difficulty, seed, moves));
+          }
+        })
         .filter(problem -> seen.add(problem.steps))
         .limit(count);
   }

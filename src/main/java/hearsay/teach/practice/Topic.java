@@ -40,14 +40,13 @@ public enum Topic {
   static Optional<Topic> of(EventLabels labels, Rule rule) {
     return Stream.of(values())
         .filter(it -> it.labels == labels)
-        .filter(
-            it ->
-                switch (it) {
-                  case LAMPORT, VECTOR -> true;
-                  case VERSION_VECTORS -> Rule.CARTS.contains(rule);
-                  case FIFO -> rule.deliveryOrder().isPresent() && rule != CAUSAL.rule;
-                  case MERGE, OR_SET, CAUSAL -> it.rule == rule;
-                })
+        .filter(it ->
+            switch (it) {
+              case LAMPORT, VECTOR -> true;
+              case VERSION_VECTORS -> Rule.CARTS.contains(rule);
+              case FIFO -> rule.deliveryOrder().isPresent() && rule != CAUSAL.rule;
+              case MERGE, OR_SET, CAUSAL -> it.rule == rule;
+            })
         .findFirst();
   }
 

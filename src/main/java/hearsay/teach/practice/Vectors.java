@@ -46,12 +46,11 @@ record Vectors(List<String> titles, List<ActorId> replicas) {
   /// Returns a version vector's entries in the order of the nodes. Those of one node are added up.
   List<Long> entries(PnCounter version) {
     return replicas.stream()
-        .map(
-            node ->
-                IntStream.range(0, version.size())
-                    .filter(i -> version.actorAt(i).name().equals(node.name()))
-                    .mapToLong(version::incrementsAt)
-                    .sum())
+        .map(node ->
+            IntStream.range(0, version.size())
+                .filter(i -> version.actorAt(i).name().equals(node.name()))
+                .mapToLong(version::incrementsAt)
+                .sum())
         .toList();
   }
 

@@ -95,9 +95,8 @@ record VersionSolver(Vectors nodes) implements TopicSolver<CartNode> {
   @Override
   public List<Operation> updates(CartNode state) {
     return Stream.of(Item.values())
-        .<Operation>map(
-            item ->
-                state.items().contains(item) ? new Operation.Remove(item) : new Operation.Add(item))
+        .<Operation>map(item ->
+            state.items().contains(item) ? new Operation.Remove(item) : new Operation.Add(item))
         .toList();
   }
 
@@ -110,9 +109,7 @@ record VersionSolver(Vectors nodes) implements TopicSolver<CartNode> {
   @Override
   public boolean isProblem(List<Move<CartNode>> moves) {
     return moves.stream()
-        .anyMatch(
-            it ->
-                it.source() != null
-                    && !it.source().after().version().covers(it.before().version()));
+        .anyMatch(it ->
+            it.source() != null && !it.source().after().version().covers(it.before().version()));
   }
 }

@@ -140,11 +140,10 @@ public final class VoteServer implements AutoCloseable {
       return List.of(
           Route.get(
               "/",
-              rate.limit(
-                  request ->
-                      Response.text("text/html; charset=utf-8", pageWith(current))
-                          .withHeader("Content-Security-Policy", POLICY)
-                          .withHeader("Referrer-Policy", "no-referrer"))),
+              rate.limit(request ->
+                  Response.text("text/html; charset=utf-8", pageWith(current))
+                      .withHeader("Content-Security-Policy", POLICY)
+                      .withHeader("Referrer-Policy", "no-referrer"))),
           Route.get("/round", rate.limit(request -> Response.ok(describe(current)))),
           Route.post("/vote", rate.limit(this::vote)));
     }

@@ -60,11 +60,10 @@ final class ChartPane extends Pane {
     setCursor(Cursor.HAND);
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setOnMouseMoved(this::onMouseMoved);
-    setOnMouseExited(
-        _ -> {
-          mouseX = Double.NaN;
-          mouseY = Double.NaN;
-        });
+    setOnMouseExited(_ -> {
+      mouseX = Double.NaN;
+      mouseY = Double.NaN;
+    });
     setOnMouseClicked(this::seekToClick);
     setOnKeyPressed(this::onKeyPressed);
     setFocusTraversable(true);
@@ -203,11 +202,10 @@ final class ChartPane extends Pane {
     var series = history.series();
     double scale = getScene().getWindow() == null ? 1 : getScene().getWindow().getOutputScaleX();
     pixels.fit(getWidth(), getHeight(), scale);
-    pixels.draw(
-        surface ->
-            axis =
-                drawing.draw(
-                    new ChartSurface(surface, getWidth(), getHeight(), state.em()), series, state));
+    pixels.draw(surface ->
+        axis =
+            drawing.draw(
+                new ChartSurface(surface, getWidth(), getHeight(), state.em()), series, state));
     if (axis != null) {
       var from = Math.round(axis.startMillis());
       var left = localToScene(axis.left(), 0).getX();

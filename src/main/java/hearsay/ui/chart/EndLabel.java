@@ -38,9 +38,8 @@ record EndLabel(String text, double y, boolean isHighlighted) {
             .map(entry -> new Group(entry.getKey(), entry.getValue()))
             .sorted(
                 Comparator.comparing((Group group) -> !group.nodes().contains(highlighted))
-                    .thenComparing(
-                        group ->
-                            group.value() < byValue.firstKey() && group.value() > byValue.lastKey())
+                    .thenComparing(group ->
+                        group.value() < byValue.firstKey() && group.value() > byValue.lastKey())
                     .thenComparingInt(group -> -group.nodes().size()))
             .toList();
     int named = groups.size() > capacity ? Math.max(1, capacity - 1) : groups.size();

@@ -52,23 +52,20 @@ public final class FormControls {
     area.setWrapText(true);
     // In a filter, because the area lays out a change before it notifies its listeners.
     area.setTextFormatter(
-        new TextFormatter<>(
-            change -> {
-              if (TextLines.isComplex(change.getText())) {
-                area.setWrapText(false);
-              }
-              return change.getControlNewText().length() <= maxLength ? change : null;
-            }));
+        new TextFormatter<>(change -> {
+          if (TextLines.isComplex(change.getText())) {
+            area.setWrapText(false);
+          }
+          return change.getControlNewText().length() <= maxLength ? change : null;
+        }));
     // Undo bypasses the filter, so wrapping resumes only when no such text can come back.
     area.textProperty()
-        .subscribe(
-            (_, _) ->
-                Platform.runLater(
-                    () -> {
-                      if (!area.isUndoable() && !area.isRedoable()) {
-                        area.setWrapText(!TextLines.isComplex(area.getText()));
-                      }
-                    }));
+        .subscribe((_, _) ->
+            Platform.runLater(() -> {
+              if (!area.isUndoable() && !area.isRedoable()) {
+                area.setWrapText(!TextLines.isComplex(area.getText()));
+              }
+            }));
     return area;
   }
 

@@ -81,17 +81,16 @@ public final class PixelSurface implements Surface {
   /// still hold the result of an earlier call.
   void compose(PixelSurface below, PixelSurface above) {
     dirtyRuns.copy(below.dirtyRuns);
-    dirtyRuns.forEach(
-        (from, to) -> {
-          var end = Math.min(to, pixels.length);
-          if (above.dirtyRuns.isPainted(from)) {
-            for (var i = from; i < end; i++) {
-              pixels[i] = over(above.pixels[i], below.pixels[i]);
-            }
-          } else {
-            System.arraycopy(below.pixels, from, pixels, from, end - from);
-          }
-        });
+    dirtyRuns.forEach((from, to) -> {
+      var end = Math.min(to, pixels.length);
+      if (above.dirtyRuns.isPainted(from)) {
+        for (var i = from; i < end; i++) {
+          pixels[i] = over(above.pixels[i], below.pixels[i]);
+        }
+      } else {
+        System.arraycopy(below.pixels, from, pixels, from, end - from);
+      }
+    });
   }
 
   /// Fills a circle. For speed, square roots are computed only for pixels near the edge.

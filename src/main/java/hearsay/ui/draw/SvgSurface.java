@@ -292,17 +292,16 @@ public final class SvgSurface implements Surface {
   public static String escaped(String text) {
     var safe = new StringBuilder();
     text.codePoints()
-        .forEach(
-            codePoint -> {
-              switch (codePoint) {
-                case '<' -> safe.append("&lt;");
-                case '>' -> safe.append("&gt;");
-                case '&' -> safe.append("&amp;");
-                case '"' -> safe.append("&quot;");
-                case '\'' -> safe.append("&apos;");
-                default -> safe.appendCodePoint(isAllowed(codePoint) ? codePoint : 0xFFFD);
-              }
-            });
+        .forEach(codePoint -> {
+          switch (codePoint) {
+            case '<' -> safe.append("&lt;");
+            case '>' -> safe.append("&gt;");
+            case '&' -> safe.append("&amp;");
+            case '"' -> safe.append("&quot;");
+            case '\'' -> safe.append("&apos;");
+            default -> safe.appendCodePoint(isAllowed(codePoint) ? codePoint : 0xFFFD);
+          }
+        });
     return safe.toString();
   }
 

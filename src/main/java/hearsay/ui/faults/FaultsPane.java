@@ -74,11 +74,10 @@ public final class FaultsPane extends VBox {
       if (scope != Scope.ALL) {
         button.disableProperty().bind(model.linkProperty().isNull());
       }
-      button.setOnAction(
-          event -> {
-            model.scopeProperty().set(scope);
-            button.setSelected(true);
-          });
+      button.setOnAction(event -> {
+        model.scopeProperty().set(scope);
+        button.setSelected(true);
+      });
       model.scopeProperty().subscribe(chosen -> button.setSelected(chosen == scope));
       faultScopes.getChildren().add(button);
     }
@@ -126,12 +125,11 @@ public final class FaultsPane extends VBox {
     faultyLinks
         .getSelectionModel()
         .selectedItemProperty()
-        .subscribe(
-            row -> {
-              if (row != null) {
-                model.select(row.link());
-              }
-            });
+        .subscribe(row -> {
+          if (row != null) {
+            model.select(row.link());
+          }
+        });
     LocalizedBindings.bind(
         faultyLinksTitle.textProperty(),
         () -> TEXTS.get("list", model.faultyLinks().size()),

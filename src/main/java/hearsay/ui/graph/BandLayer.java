@@ -105,11 +105,10 @@ final class BandLayer {
       painted = key;
       bytesText.setAccessibleText(bytes.text());
       server.show(discovery, entries.map(Panel::text).orElse(""));
-      pixels.drawBase(
-          surface -> {
-            bytes.paint(surface, places.bytes(), palette);
-            entries.ifPresent(it -> it.paint(surface, places.server(), palette));
-          });
+      pixels.drawBase(surface -> {
+        bytes.paint(surface, places.bytes(), palette);
+        entries.ifPresent(it -> it.paint(surface, places.server(), palette));
+      });
       pixels.draw(_ -> {});
     }
   }

@@ -105,10 +105,9 @@ final class LandingLayer {
         Math.min(Motion.OVERDUE, Motion.WAITED + (1 - Motion.WAITED) * waiting.progress());
     waiting
         .leaving()
-        .forEach(
-            (flight, place) ->
-                view.leaving(flight, now)
-                    .flatMap(it -> stage.motion(it, place))
-                    .ifPresent(it -> it.paint(surface, time)));
+        .forEach((flight, place) ->
+            view.leaving(flight, now)
+                .flatMap(it -> stage.motion(it, place))
+                .ifPresent(it -> it.paint(surface, time)));
   }
 }

@@ -144,33 +144,31 @@ final class MessageLayer {
             && !now.snapshot().rounds().isOn()
             && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     var marked = marked(around.highlights(), now.snapshot());
-    pixels.draw(
-        surface -> {
-          painter.paint(
-              surface,
-              flights,
-              visible,
-              showsActiveLinks,
-              around.highlights(),
-              clusterNanos,
-              wallNanos);
-          waiting.paint(surface, stage.palette(), marked, wallNanos);
-        });
+    pixels.draw(surface -> {
+      painter.paint(
+          surface,
+          flights,
+          visible,
+          showsActiveLinks,
+          around.highlights(),
+          clusterNanos,
+          wallNanos);
+      waiting.paint(surface, stage.palette(), marked, wallNanos);
+    });
     var taken = new ArrayList<>(around.taken());
     taken.addAll(around.links().marks().values());
     var marks = ends.marks(stage, taken);
     // The wall clock stands while a message that has waited is on its way.
     ends.setTime(around.isAnimated() && waiting.leaving().isEmpty() ? wallNanos : Long.MAX_VALUE);
-    top.draw(
-        surface -> {
-          around.rings().paint(surface, stage.plan(), stage.palette());
-          ends.paintAftermath(surface, painter);
-          marks.paint(surface);
-          painter.paintTokens(surface, flights, clusterNanos);
-          painter.paintRing(surface, flights, marked, clusterNanos);
-          LandingLayer.paintLeaving(surface, stage, waiting, now.snapshot(), view);
-          uncoverCuts(surface, around.links(), clusterNanos);
-        });
+    top.draw(surface -> {
+      around.rings().paint(surface, stage.plan(), stage.palette());
+      ends.paintAftermath(surface, painter);
+      marks.paint(surface);
+      painter.paintTokens(surface, flights, clusterNanos);
+      painter.paintRing(surface, flights, marked, clusterNanos);
+      LandingLayer.paintLeaving(surface, stage, waiting, now.snapshot(), view);
+      uncoverCuts(surface, around.links(), clusterNanos);
+    });
     taken.addAll(marks.boxes());
     labels.show(
         flights, visible, taken, stage.plan(), painter.dotRadius(), clusterNanos, wallNanos);

@@ -47,15 +47,14 @@ final class PointerActivity {
         };
     graph
         .sceneProperty()
-        .subscribe(
-            (before, scene) -> {
-              if (before != null) {
-                before.removeEventFilter(KeyEvent.KEY_PRESSED, keyPressed);
-              }
-              if (scene != null) {
-                scene.addEventFilter(KeyEvent.KEY_PRESSED, keyPressed);
-              }
-            });
+        .subscribe((before, scene) -> {
+          if (before != null) {
+            before.removeEventFilter(KeyEvent.KEY_PRESSED, keyPressed);
+          }
+          if (scene != null) {
+            scene.addEventFilter(KeyEvent.KEY_PRESSED, keyPressed);
+          }
+        });
   }
 
   private void leave() {

@@ -49,17 +49,16 @@ record TimerRings(Map<String, Double> left) {
   /// Draws each ring on the upper right corner of its card.
   void paint(Surface surface, CardPlan plan, Palette palette) {
     double radius = 0.85 * plan.metrics().em();
-    left.forEach(
-        (node, part) -> {
-          var card = plan.find(node);
-          if (card != null) {
-            double x = card.right() - radius / 4;
-            double y = card.y() + radius / 4;
-            surface.disc(x, y, radius, palette.surface());
-            surface.wedge(x, y, radius, 1 - part, 1, palette.behindEdge());
-            surface.disc(x, y, 0.5 * radius, palette.surface());
-            surface.ring(x, y, radius, 1.5, palette.behindEdge());
-          }
-        });
+    left.forEach((node, part) -> {
+      var card = plan.find(node);
+      if (card != null) {
+        double x = card.right() - radius / 4;
+        double y = card.y() + radius / 4;
+        surface.disc(x, y, radius, palette.surface());
+        surface.wedge(x, y, radius, 1 - part, 1, palette.behindEdge());
+        surface.disc(x, y, 0.5 * radius, palette.surface());
+        surface.ring(x, y, radius, 1.5, palette.behindEdge());
+      }
+    });
   }
 }

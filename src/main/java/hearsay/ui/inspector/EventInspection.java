@@ -99,9 +99,8 @@ final class EventInspection {
       actions.add(Action.of(TEXTS.get("do.trace"), new Action.Command.Trace(position)));
     }
     frame(context, entry)
-        .ifPresent(
-            frame ->
-                actions.add(Action.of(TEXTS.get("do.frame"), new Action.Command.Select(frame))));
+        .ifPresent(frame ->
+            actions.add(Action.of(TEXTS.get("do.frame"), new Action.Command.Select(frame))));
     actions.add(Action.of(TEXTS.get("do.go_to"), new Action.Command.GoTo(position)));
     return actions;
   }

@@ -211,21 +211,20 @@ public final class InspectorViewModel implements PulseListener {
   private static boolean hasNewEvents(ShownMoment showing, Selection.Frame frame) {
     var key = frame.key().original();
     return showing.fresh().stream()
-        .anyMatch(
-            entry ->
-                switch (entry.event()) {
-                  case JournalEvent.FrameSent sent -> sent.frame().equals(key);
-                  case JournalEvent.FrameDelivered end -> end.frame().original().equals(key);
-                  case JournalEvent.FrameLost end -> end.frame().original().equals(key);
-                  case JournalEvent.ClusterEvent _,
-                      JournalEvent.NodeEvent _,
-                      JournalEvent.OperationEvent _,
-                      JournalEvent.FrameEvent _,
-                      JournalEvent.LinkEvent _,
-                      JournalEvent.GossipEvent _,
-                      JournalEvent.DiscoveryEvent _ ->
-                      false;
-                });
+        .anyMatch(entry ->
+            switch (entry.event()) {
+              case JournalEvent.FrameSent sent -> sent.frame().equals(key);
+              case JournalEvent.FrameDelivered end -> end.frame().original().equals(key);
+              case JournalEvent.FrameLost end -> end.frame().original().equals(key);
+              case JournalEvent.ClusterEvent _,
+                  JournalEvent.NodeEvent _,
+                  JournalEvent.OperationEvent _,
+                  JournalEvent.FrameEvent _,
+                  JournalEvent.LinkEvent _,
+                  JournalEvent.GossipEvent _,
+                  JournalEvent.DiscoveryEvent _ ->
+                  false;
+            });
   }
 
   private Inspection inspect(InspectionContext context, Selection selection) {
@@ -253,9 +252,8 @@ public final class InspectorViewModel implements PulseListener {
     var light = selectionState.highlightProperty().get();
     var sections = new ArrayList<Section>();
     twin.snapshot()
-        .map(
-            beside ->
-                TwinSection.of(context.snapshot(), beside, twin.mainTitle(), twin.otherTitle()))
+        .map(beside ->
+            TwinSection.of(context.snapshot(), beside, twin.mainTitle(), twin.otherTitle()))
         .ifPresent(sections::add);
     if (light instanceof SelectionState.Highlight.Trace(var rumour)) {
       sections.add(RumourSection.of(rumour, context));

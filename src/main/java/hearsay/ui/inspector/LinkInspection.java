@@ -145,13 +145,9 @@ final class LinkInspection {
     return orDash(
         side.sockets().values().stream()
             .sorted(Comparator.comparingLong(SocketSnapshot::connection))
-            .map(
-                socket ->
-                    TEXTS.get(
-                        "link.socket",
-                        socket.port(),
-                        port,
-                        context.timeText(socket.openedAtNanos())))
+            .map(socket ->
+                TEXTS.get(
+                    "link.socket", socket.port(), port, context.timeText(socket.openedAtNanos())))
             .collect(Collectors.joining("\n")));
   }
 
@@ -181,11 +177,10 @@ final class LinkInspection {
                 Map.Entry.<Detail, Long>comparingByValue()
                     .reversed()
                     .thenComparing(loss -> loss.getKey().text()))
-            .map(
-                loss ->
-                    InspectorFormat.grouped(loss.getValue())
-                        + " "
-                        + StoredText.translate(loss.getKey()))
+            .map(loss ->
+                InspectorFormat.grouped(loss.getValue())
+                    + " "
+                    + StoredText.translate(loss.getKey()))
             .collect(Collectors.joining("\n")));
   }
 

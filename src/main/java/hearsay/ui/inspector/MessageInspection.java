@@ -97,16 +97,14 @@ record MessageInspection(
     var sections = new ArrayList<Section>();
     sections.add(Section.of("", Row.text(meaning(sent.message().kind()))));
     var bytes = MessageBytes.of(context.journal(), story.sent());
-    bytes.ifPresent(
-        known ->
-            sections.add(
-                new Section(
-                    TEXTS.get("bytes"),
-                    MessageBytes.hex(known.fields()),
-                    SectionColumn.FACTS,
-                    List.of(
-                        dump(known, MAX_BYTES),
-                        Row.labelled(TEXTS.get("wire.size"), known.size())))));
+    bytes.ifPresent(known ->
+        sections.add(
+            new Section(
+                TEXTS.get("bytes"),
+                MessageBytes.hex(known.fields()),
+                SectionColumn.FACTS,
+                List.of(
+                    dump(known, MAX_BYTES), Row.labelled(TEXTS.get("wire.size"), known.size())))));
     if (bytes.isEmpty()) {
       var size = Row.labelled(TEXTS.get("wire.size"), InspectorFormat.bytes(sent.bytes()));
       sections.add(Section.of(TEXTS.get("bytes"), size));

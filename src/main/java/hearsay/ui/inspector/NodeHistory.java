@@ -69,12 +69,11 @@ record NodeHistory(String node, @Nullable LatestChange change, @Nullable Receive
       return null;
     }
     return SentFrames.of(recent, journal, delivery.frame(), entry.position())
-        .map(
-            flight ->
-                new Received(
-                    delivery,
-                    flight.message(),
-                    new Selection.Frame(delivery.frame(), delivery.link(), flight.position())))
+        .map(flight ->
+            new Received(
+                delivery,
+                flight.message(),
+                new Selection.Frame(delivery.frame(), delivery.link(), flight.position())))
         .orElse(null);
   }
 }

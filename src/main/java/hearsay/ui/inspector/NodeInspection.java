@@ -267,11 +267,10 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
   private Action isolate() {
     var hasOpen =
         context.snapshot().links().values().stream()
-            .anyMatch(
-                link ->
-                    !link.faults().isSevered()
-                        && (link.link().from().equals(node.name())
-                            || link.link().to().equals(node.name())));
+            .anyMatch(link ->
+                !link.faults().isSevered()
+                    && (link.link().from().equals(node.name())
+                        || link.link().to().equals(node.name())));
     return new Action(
         TEXTS.get("do.isolate"),
         new Action.Command.Isolate(node.name()),
@@ -293,9 +292,8 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
       case PnCounter changed -> {
         var some =
             IntStream.range(0, Math.min(changed.size(), MAX_LOG_ENTRIES))
-                .mapToObj(
-                    i ->
-                        changed.actorAt(i).name() + " " + InspectorFormat.tally(changed.tallyAt(i)))
+                .mapToObj(i ->
+                    changed.actorAt(i).name() + " " + InspectorFormat.tally(changed.tallyAt(i)))
                 .collect(Collectors.joining(", "));
         var more = changed.size() - MAX_LOG_ENTRIES;
         yield more > 0 ? TEXTS.get("log.more", some, more) : some;

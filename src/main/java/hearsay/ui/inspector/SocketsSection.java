@@ -117,10 +117,8 @@ record SocketsSection(InspectionContext context, NodeSnapshot node) {
     }
     link.sockets().values().stream()
         .sorted(Comparator.comparingLong(SocketSnapshot::connection))
-        .forEach(
-            socket ->
-                rows.add(
-                    row(OPEN, Tone.PLAIN, name, socketText(key, socket, listener), direction)));
+        .forEach(socket ->
+            rows.add(row(OPEN, Tone.PLAIN, name, socketText(key, socket, listener), direction)));
   }
 
   private String socketText(String key, SocketSnapshot socket, String listener) {

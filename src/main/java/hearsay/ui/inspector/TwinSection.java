@@ -41,10 +41,8 @@ final class TwinSection {
     // Double-counted operations must not be reported as missing from the other cluster.
     var isInflated =
         Stream.of(here, there)
-            .anyMatch(
-                side ->
-                    side.environment().bug() == InjectedBug.ADDITION
-                        || !side.rule().hasAntiEntropy());
+            .anyMatch(side ->
+                side.environment().bug() == InjectedBug.ADDITION || !side.rule().hasAntiEntropy());
     for (var name : NodeNames.sorted(names)) {
       var one = here.node(name).orElse(null);
       var other = there.node(name).orElse(null);
@@ -121,9 +119,8 @@ final class TwinSection {
     }
     var own = byName(one.history());
     return byName(other.history()).entrySet().stream()
-        .map(
-            entry ->
-                PnOperations.minus(entry.getValue(), own.getOrDefault(entry.getKey(), Tally.ZERO)))
+        .map(entry ->
+            PnOperations.minus(entry.getValue(), own.getOrDefault(entry.getKey(), Tally.ZERO)))
         .reduce(Tally.ZERO, PnOperations::plus);
   }
 

@@ -154,12 +154,11 @@ record AnswerForm(
     Visibility.bind(error, error.textProperty().isNotEmpty());
     field
         .textProperty()
-        .subscribe(
-            text -> {
-              var typed = TypedVector.parse(text, size, cluster.names());
-              draft.set(typed.vector());
-              error.setText(text.isBlank() ? "" : cluster.names().in(typed.problem()));
-            });
+        .subscribe(text -> {
+          var typed = TypedVector.parse(text, size, cluster.names());
+          draft.set(typed.vector());
+          error.setText(text.isBlank() ? "" : cluster.names().in(typed.problem()));
+        });
     return new VBox(field, error);
   }
 
@@ -265,11 +264,10 @@ record AnswerForm(
     var button = new Button(words);
     button.setMinWidth(Region.USE_PREF_SIZE);
     button.setDisable(index + by < 0 || index + by >= options.size());
-    button.setOnAction(
-        event -> {
-          Collections.swap(options, index, index + by);
-          arrange(column, options);
-        });
+    button.setOnAction(event -> {
+      Collections.swap(options, index, index + by);
+      arrange(column, options);
+    });
     return button;
   }
 }

@@ -59,18 +59,16 @@ final class EntriesTable extends GridPane {
     var headings = new ArrayList<>(List.of(TEXTS.get("entries.heading")));
     all.forEach(id -> headings.add(replicas.label(id)));
     var rows = new ArrayList<>(List.of(limited(headings, "…")));
-    states.forEach(
-        (node, state) -> {
-          var entries = new HashMap<ActorId, Tally>();
-          state.forEach(entries::put);
-          var row = new ArrayList<>(List.of(TEXTS.get("entries.state", node)));
-          for (var id : all) {
-            var entry = entries.getOrDefault(id, Tally.ZERO);
-            row.add(
-                entry.increments() + (entry.decrements() == 0 ? "" : " −" + entry.decrements()));
-          }
-          rows.add(limited(row, "…"));
-        });
+    states.forEach((node, state) -> {
+      var entries = new HashMap<ActorId, Tally>();
+      state.forEach(entries::put);
+      var row = new ArrayList<>(List.of(TEXTS.get("entries.state", node)));
+      for (var id : all) {
+        var entry = entries.getOrDefault(id, Tally.ZERO);
+        row.add(entry.increments() + (entry.decrements() == 0 ? "" : " −" + entry.decrements()));
+      }
+      rows.add(limited(row, "…"));
+    });
     return limited(rows, List.of("…"));
   }
 

@@ -49,11 +49,10 @@ public final class NotesPane extends ScrollPane {
     words.subscribe((_, _) -> show());
     Visibility.whileShown(this, notes.timeProperty()).subscribe(_ -> showTime());
     Visibility.whileShown(this, notes.storyProperty())
-        .subscribe(
-            (_, _) -> {
-              show();
-              setVvalue(0);
-            });
+        .subscribe((_, _) -> {
+          show();
+          setVvalue(0);
+        });
     LocalizedBindings.onLanguageChange(this, this::show);
   }
 
@@ -153,11 +152,10 @@ public final class NotesPane extends ScrollPane {
   /// included.
   private String votes(int page) {
     return lessons.votes().vote(page).rounds().stream()
-        .map(
-            round ->
-                IntStream.range(0, round.votes().size())
-                    .mapToObj(option -> VoteTable.letter(option) + " " + round.votes().get(option))
-                    .collect(Collectors.joining(" · ")))
+        .map(round ->
+            IntStream.range(0, round.votes().size())
+                .mapToObj(option -> VoteTable.letter(option) + " " + round.votes().get(option))
+                .collect(Collectors.joining(" · ")))
         .collect(Collectors.joining("\n"));
   }
 

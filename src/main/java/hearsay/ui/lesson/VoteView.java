@@ -119,14 +119,13 @@ record VoteView(
     field.setText(counted == 0 ? "" : String.valueOf(counted));
     field
         .textProperty()
-        .addListener(
-            (property, before, now) -> {
-              if (now.matches("[0-9]{0," + MAX_DIGITS + "}")) {
-                lessons.votes().count(option, now.isEmpty() ? 0 : Integer.parseInt(now));
-              } else {
-                field.setText(before);
-              }
-            });
+        .addListener((property, before, now) -> {
+          if (now.matches("[0-9]{0," + MAX_DIGITS + "}")) {
+            lessons.votes().count(option, now.isEmpty() ? 0 : Integer.parseInt(now));
+          } else {
+            field.setText(before);
+          }
+        });
     return field;
   }
 

@@ -136,26 +136,20 @@ public final class Announcer {
       return;
     }
     var events =
-        names.draft(
-            () ->
-                SpokenEvents.of(
-                    fresh.stream()
-                        .map(JournalEntry::event)
-                        .map(
-                            event ->
-                                shown.hides(Concealed.VERDICTS) ? withoutVerdict(event) : event)
-                        .filter(
-                            event ->
-                                !(omitsValues || shown.hides(Concealed.GRAPH))
-                                    || !statesAValue(event))
-                        .filter(
-                            event ->
-                                !shown.hides(Concealed.SETUP)
-                                    || !(event instanceof JournalEvent.LinkEvent
-                                        || event instanceof JournalEvent.ClockChanged))
-                        .toList(),
-                    MAX_EVENTS,
-                    shown.hides(Concealed.STATUS)));
+        names.draft(() ->
+            SpokenEvents.of(
+                fresh.stream()
+                    .map(JournalEntry::event)
+                    .map(event -> shown.hides(Concealed.VERDICTS) ? withoutVerdict(event) : event)
+                    .filter(event ->
+                        !(omitsValues || shown.hides(Concealed.GRAPH)) || !statesAValue(event))
+                    .filter(event ->
+                        !shown.hides(Concealed.SETUP)
+                            || !(event instanceof JournalEvent.LinkEvent
+                                || event instanceof JournalEvent.ClockChanged))
+                    .toList(),
+                MAX_EVENTS,
+                shown.hides(Concealed.STATUS)));
     var lines = new ArrayList<>(waiting);
     waiting.clear();
     events.forEach(event -> lines.add(names.in(event)));

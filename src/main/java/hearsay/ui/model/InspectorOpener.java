@@ -40,12 +40,11 @@ public final class InspectorOpener {
     compared.subscribe(_ -> selections().forEach(it -> it.setInspector(this::open)));
     appearance
         .levelProperty()
-        .subscribe(
-            level -> {
-              if (level == DetailLevel.LECTURE) {
-                restorePane();
-              }
-            });
+        .subscribe(level -> {
+          if (level == DetailLevel.LECTURE) {
+            restorePane();
+          }
+        });
   }
 
   private Stream<SelectionState> selections() {
@@ -98,10 +97,9 @@ public final class InspectorOpener {
 
   private void deselect() {
     selections()
-        .forEach(
-            it -> {
-              it.selectionProperty().set(Selection.NONE);
-              it.clearHighlight();
-            });
+        .forEach(it -> {
+          it.selectionProperty().set(Selection.NONE);
+          it.clearHighlight();
+        });
   }
 }

@@ -157,11 +157,10 @@ public record LabOptions(
 
   /// Labels recordings for grading, applies `--seed`, and starts the first lesson if there is one.
   public void beginLesson(Lessons lessons, Sessions sessions) {
-    sessions.stampWith(
-        () ->
-            lessons.viewProperty().get() instanceof Lessons.View.Playing playing
-                ? Optional.of(LessonStamp.of(playing.lesson(), lessons.handIn().seed()))
-                : Optional.empty());
+    sessions.stampWith(() ->
+        lessons.viewProperty().get() instanceof Lessons.View.Playing playing
+            ? Optional.of(LessonStamp.of(playing.lesson(), lessons.handIn().seed()))
+            : Optional.empty());
     if (setup.seed != null) {
       lessons.assign(setup.seed, source.lesson == null ? "" : source.lesson.typedSeed());
     }

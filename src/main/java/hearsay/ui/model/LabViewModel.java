@@ -278,14 +278,13 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void followLessons() {
-    status.setOnStatus(
-        (input, now) ->
-            hints.accept(
-                input,
-                now,
-                updater != null
-                    && !storyPlayer.ownsRun()
-                    && (lessons.isPlaying() || !lessons.isOpen())));
+    status.setOnStatus((input, now) ->
+        hints.accept(
+            input,
+            now,
+            updater != null
+                && !storyPlayer.ownsRun()
+                && (lessons.isPlaying() || !lessons.isOpen())));
     lessons.viewProperty().subscribe(this::followLesson);
     new PracticePlayback(this);
   }
@@ -315,12 +314,11 @@ public final class LabViewModel implements AutoCloseable {
         .scenes()
         .watchingProperty()
         .map(it -> it.filter(now -> now.forward() == TopicScenes.Forward.CONTINUE).isPresent())
-        .subscribe(
-            isOver -> {
-              if (isOver) {
-                announcer.announce(Study.continueText() + ". " + study.describeNext());
-              }
-            });
+        .subscribe(isOver -> {
+          if (isOver) {
+            announcer.announce(Study.continueText() + ". " + study.describeNext());
+          }
+        });
   }
 
   private void resetWindow() {

@@ -185,17 +185,15 @@ public final class Presets {
           captions.showText(TEXTS.phrase("preset.shown", new ProcessNames.Verbatim(name)));
         };
     if (lesson.isPresent()) {
-      modes.startNew(
-          () -> {
-            look.run();
-            lessons.resume(lesson.get());
-          });
+      modes.startNew(() -> {
+        look.run();
+        lessons.resume(lesson.get());
+      });
     } else if (!isSame && choice.gossip().isAvailable(start.cluster().gossipMode())) {
-      modes.startNew(
-          () -> {
-            look.run();
-            choice.start(start.cluster());
-          });
+      modes.startNew(() -> {
+        look.run();
+        choice.start(start.cluster());
+      });
     } else {
       look.run();
     }

@@ -43,24 +43,22 @@ public record RunCommands(LabViewModel lab) {
     var before = lab.timeline().liveRun();
     lab.lessons().close();
     lab.gate()
-        .press(
-            () -> {
-              boolean hasRestoredSetup = !lab.timeline().liveRun().equals(before);
-              if (!hasRestoredSetup) {
-                lab.choice().startOver();
-              }
-            });
+        .press(() -> {
+          boolean hasRestoredSetup = !lab.timeline().liveRun().equals(before);
+          if (!hasRestoredSetup) {
+            lab.choice().startOver();
+          }
+        });
   }
 
   /// Returns to the first screen: five PN-counter nodes, and nothing else. The user's preferences
   /// stay.
   public void resetAll() {
     lab.modes()
-        .startNew(
-            () -> {
-              lab.resetView();
-              lab.choice().startDefault();
-            });
+        .startNew(() -> {
+          lab.resetView();
+          lab.choice().startDefault();
+        });
   }
 
   /// Presents a lecture from a scene, counted from 0, once the user has saved or discarded their
@@ -112,12 +110,11 @@ public record RunCommands(LabViewModel lab) {
     var work = lab.work();
     work.retry();
     if (work.isSaving()) {
-      work.afterSaving(
-          () -> {
-            if (mayQuitNow(quit, tryAgain)) {
-              quit.run();
-            }
-          });
+      work.afterSaving(() -> {
+        if (mayQuitNow(quit, tryAgain)) {
+          quit.run();
+        }
+      });
       return false;
     }
     return mayQuitNow(quit, tryAgain);

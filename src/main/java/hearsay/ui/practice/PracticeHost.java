@@ -55,12 +55,11 @@ public final class PracticeHost {
     this.firstScreen = firstScreen;
     modes
         .modeProperty()
-        .subscribe(
-            (before, now) -> {
-              if (before instanceof WindowMode.Practising || now instanceof WindowMode.Practising) {
-                show(now);
-              }
-            });
+        .subscribe((before, now) -> {
+          if (before instanceof WindowMode.Practising || now instanceof WindowMode.Practising) {
+            show(now);
+          }
+        });
   }
 
   private void show(WindowMode mode) {

@@ -121,12 +121,11 @@ public final class PracticePane extends BorderPane {
     seed.setTextFormatter(
         new TextFormatter<>(
             edit -> edit.getControlNewText().length() > Problem.MAX_SEED_CHARS ? null : edit));
-    seed.setOnAction(
-        _ -> {
-          if (Problem.isSeed(seed.getText())) {
-            practice.open(practice.topic(), practice.difficulty(), seed.getText(), 1);
-          }
-        });
+    seed.setOnAction(_ -> {
+      if (Problem.isSeed(seed.getText())) {
+        practice.open(practice.topic(), practice.difficulty(), seed.getText(), 1);
+      }
+    });
     // A seed that was typed but not entered would name another problem than the one shown.
     seed.focusedProperty().subscribe((_, _) -> showTexts());
     Tooltips.install(seed, () -> TEXTS.get("seed.keys"));

@@ -149,12 +149,11 @@ public final class LabApplication extends Application {
     settingsSaver = new SettingsSaver(lab.file(), lab.initial(), model, stage);
     stage
         .focusedProperty()
-        .subscribe(
-            (_, isFocused) -> {
-              if (isFocused) {
-                model.work().refresh(); // another window may have added to it
-              }
-            });
+        .subscribe((_, isFocused) -> {
+          if (isFocused) {
+            model.work().refresh(); // another window may have added to it
+          }
+        });
     // The settings may come from a larger screen.
     var screen = Screen.getPrimary().getVisualBounds();
     var size = loaded.settings().start().size();

@@ -178,24 +178,22 @@ public final class LabController {
     var rules = viewModel.rules();
     rules
         .statusProperty()
-        .subscribe(
-            status -> {
-              if (status != null && body.getTop() == null) {
-                var strip =
-                    new StackPane(
-                        RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
-                // Its verdict would answer a story's question. It keeps its room, so no card moves.
-                strip
-                    .visibleProperty()
-                    .bind(
-                        viewModel
-                            .presentation()
-                            .hiding(Concealed.CONCLUSIONS)
-                            .and(viewModel.presentation().pressShown())
-                            .not());
-                body.setTop(strip);
-              }
-            });
+        .subscribe(status -> {
+          if (status != null && body.getTop() == null) {
+            var strip =
+                new StackPane(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+            // Its verdict would answer a story's question. It keeps its room, so no card moves.
+            strip
+                .visibleProperty()
+                .bind(
+                    viewModel
+                        .presentation()
+                        .hiding(Concealed.CONCLUSIONS)
+                        .and(viewModel.presentation().pressShown())
+                        .not());
+            body.setTop(strip);
+          }
+        });
   }
 
   private void bindAnnouncements() {

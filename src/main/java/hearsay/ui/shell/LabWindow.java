@@ -165,12 +165,11 @@ public final class LabWindow {
     var view = new PresenterView(viewModel, projection);
     var remote = new RemoteKeys(actions, panels, projection);
     view.sceneProperty()
-        .subscribe(
-            (_, scene) -> {
-              // Words change no journal, so nothing else would ask for a frame.
-              scene.addEventFilter(InputEvent.ANY, _ -> clock.onInput());
-              remote.install(scene);
-            });
+        .subscribe((_, scene) -> {
+          // Words change no journal, so nothing else would ask for a frame.
+          scene.addEventFilter(InputEvent.ANY, _ -> clock.onInput());
+          remote.install(scene);
+        });
     return view;
   }
 
@@ -198,11 +197,10 @@ public final class LabWindow {
 
   /// Opens the files that the user double-clicks in the macOS Finder.
   void acceptFinderFiles() {
-    OpenFileHandler.install(
-        file -> {
-          files.open(file);
-          clock.onInput();
-        });
+    OpenFileHandler.install(file -> {
+      files.open(file);
+      clock.onInput();
+    });
   }
 
   public ActionList actions() {

@@ -35,12 +35,11 @@ public final class SpokenFeedback {
     model
         .timeline()
         .liveProperty()
-        .subscribe(
-            (before, isLive) -> {
-              if (!model.presentation().pressShown().get()) {
-                voice.accept(TEXTS.get(isLive ? "heard.live" : "heard.past"));
-              }
-            });
+        .subscribe((before, isLive) -> {
+          if (!model.presentation().pressShown().get()) {
+            voice.accept(TEXTS.get(isLive ? "heard.live" : "heard.past"));
+          }
+        });
     model
         .verdict()
         .announcementProperty()
@@ -64,13 +63,12 @@ public final class SpokenFeedback {
     scene
         .focusOwnerProperty()
         .flatMap(Node::accessibleTextProperty)
-        .subscribe(
-            (before, text) -> {
-              if (text != null && Objects.equals(arrowTarget.get(), scene.getFocusOwner())) {
-                voice.accept(text);
-              }
-              arrowTarget.set(null);
-            });
+        .subscribe((before, text) -> {
+          if (text != null && Objects.equals(arrowTarget.get(), scene.getFocusOwner())) {
+            voice.accept(text);
+          }
+          arrowTarget.set(null);
+        });
   }
 
   /// Returns the control's accessible name, state and help text.

@@ -26,10 +26,9 @@ record ClockExplanation(String headline, String detail) {
     return labels.isClock()
         ? index
             .clocks(filter)
-            .map(
-                clocks ->
-                    new Writer(new ClockText(index, clocks, labels == EventLabels.VECTOR))
-                        .explain(selection, measure))
+            .map(clocks ->
+                new Writer(new ClockText(index, clocks, labels == EventLabels.VECTOR))
+                    .explain(selection, measure))
         : Optional.empty();
   }
 

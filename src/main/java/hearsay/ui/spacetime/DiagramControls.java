@@ -85,11 +85,10 @@ final class DiagramControls extends FoldingBar {
     compressIdle.setSelected(true);
     compressIdle.setOnAction(time.getOnAction());
     zoomIn.setOnAction(_ -> zoomToMeasured.run());
-    hidden.setOnAction(
-        _ ->
-            selectionState
-                .rowOrderProperty()
-                .set(selectionState.rowOrderProperty().get().showingAll()));
+    hidden.setOnAction(_ ->
+        selectionState
+            .rowOrderProperty()
+            .set(selectionState.rowOrderProperty().get().showingAll()));
     all.selectedProperty().bindBidirectional(allMessages);
     fit.setOnAction(_ -> viewModel.fit());
     follow.setOnAction(_ -> viewModel.follow());
@@ -144,24 +143,22 @@ final class DiagramControls extends FoldingBar {
       var item = new RadioMenuItem();
       item.setToggleGroup(group);
       LocalizedBindings.bind(item.textProperty(), () -> name(choice));
-      item.setOnAction(
-          _ -> {
-            var staysBlank = isBlank.get() && choice != EventLabels.NONE;
-            choose.accept(choice);
-            isBlank.set(staysBlank);
-          });
+      item.setOnAction(_ -> {
+        var staysBlank = isBlank.get() && choice != EventLabels.NONE;
+        choose.accept(choice);
+        isBlank.set(staysBlank);
+      });
       labels.subscribe(chosen -> item.setSelected(chosen == choice));
       menu.getItems().add(item);
     }
     var boxes = new CheckMenuItem();
     LocalizedBindings.bind(boxes.textProperty(), () -> name(EventLabels.BOXES));
     boxes.selectedProperty().bindBidirectional(isBlank);
-    boxes.setOnAction(
-        _ -> {
-          if (labels.getValue() == EventLabels.NONE || labels.getValue() == EventLabels.BOXES) {
-            choose.accept(isBlank.get() ? EventLabels.BOXES : EventLabels.NONE);
-          }
-        });
+    boxes.setOnAction(_ -> {
+      if (labels.getValue() == EventLabels.NONE || labels.getValue() == EventLabels.BOXES) {
+        choose.accept(isBlank.get() ? EventLabels.BOXES : EventLabels.NONE);
+      }
+    });
     menu.getItems().addAll(new SeparatorMenuItem(), boxes);
     return menu;
   }

@@ -295,11 +295,10 @@ public final class DiagramPainter {
     var em = plot.em();
     var isCovered =
         frame.labels().stream()
-            .anyMatch(
-                label ->
-                    label.y() < plot.top()
-                        && label.left() < x + 0.7 * em
-                        && label.left() + label.width() > x);
+            .anyMatch(label ->
+                label.y() < plot.top()
+                    && label.left() < x + 0.7 * em
+                    && label.left() + label.width() > x);
     var top = (isCovered ? 1.2 : 0.25) * em;
     surface.fill(x, top, 1.2, plot.bottom() - top, colors.muted());
     for (var row = 0.0; row < 0.7 * em; row++) {

@@ -70,12 +70,11 @@ public final class BookmarkEditor extends Region {
     field.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
     field
         .focusedProperty()
-        .addListener(
-            (property, before, isFocused) -> {
-              if (!isFocused) {
-                save();
-              }
-            });
+        .addListener((property, before, isFocused) -> {
+          if (!isFocused) {
+            save();
+          }
+        });
   }
 
   private void show(@Nullable Bookmark mark) {

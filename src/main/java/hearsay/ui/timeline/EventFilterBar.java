@@ -103,15 +103,14 @@ final class EventFilterBar extends HBox {
         item.textProperty(), () -> TEXTS.get("kinds." + kind.name().toLowerCase(Locale.ROOT)));
     item.setSelected(kinds.contains(kind));
     item.selectedProperty()
-        .addListener(
-            (property, before, isChosen) -> {
-              if (isChosen) {
-                kinds.add(kind);
-              } else {
-                kinds.remove(kind);
-              }
-              updateKindsText();
-            });
+        .addListener((property, before, isChosen) -> {
+          if (isChosen) {
+            kinds.add(kind);
+          } else {
+            kinds.remove(kind);
+          }
+          updateKindsText();
+        });
     return item;
   }
 

@@ -150,12 +150,11 @@ public final class EventList extends VBox {
     if (row < 0 || row == list.getSelectionModel().getSelectedIndex()) {
       return;
     }
-    withoutSeeking(
-        () -> {
-          list.getSelectionModel().clearAndSelect(row);
-          scrollTo(Math.max(0, row - 1));
-          return true;
-        });
+    withoutSeeking(() -> {
+      list.getSelectionModel().clearAndSelect(row);
+      scrollTo(Math.max(0, row - 1));
+      return true;
+    });
   }
 
   /// Scrolls a row as close to the top of the list as possible without showing empty rows.

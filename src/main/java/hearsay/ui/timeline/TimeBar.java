@@ -124,9 +124,8 @@ final class TimeBar extends FoldingBar {
     return tabs.getChildren().stream()
         .filter(ToggleButton.class::isInstance)
         .map(ToggleButton.class::cast)
-        .map(
-            tab ->
-                item(tab.getText().isEmpty() ? tab.getAccessibleText() : tab.getText(), tab::fire))
+        .map(tab ->
+            item(tab.getText().isEmpty() ? tab.getAccessibleText() : tab.getText(), tab::fire))
         .toList();
   }
 

@@ -49,11 +49,8 @@ public final class TimelinePane extends Region {
     pulses.add(this::isVisible, this::onFrame);
     appearance
         .textSize()
-        .subscribe(
-            size ->
-                fit(
-                    Math.min(
-                        size.doubleValue(), MAX_CONTROL_TEXT * appearance.scaleProperty().get())));
+        .subscribe(size ->
+            fit(Math.min(size.doubleValue(), MAX_CONTROL_TEXT * appearance.scaleProperty().get())));
   }
 
   private void fit(double textSize) {

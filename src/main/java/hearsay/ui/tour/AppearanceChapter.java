@@ -26,11 +26,10 @@ record AppearanceChapter(TourDriver driver, Appearance appearance, Parent root) 
     driver.untilFaded();
     driver.untilUncaptioned();
     for (var screen : SCREENS) {
-      FxThread.run(
-          () -> {
-            root.resize(screen.getWidth(), screen.getHeight());
-            appearance.scaleProperty().set(Math.max(1, screen.getHeight() / BASE_HEIGHT));
-          });
+      FxThread.run(() -> {
+        root.resize(screen.getWidth(), screen.getHeight());
+        appearance.scaleProperty().set(Math.max(1, screen.getHeight() / BASE_HEIGHT));
+      });
       var size = "%.0fx%.0f".formatted(screen.getWidth(), screen.getHeight());
       for (var language : Language.ALL) {
         FxThread.run(() -> appearance.setLanguage(language.toLanguageTag()));
@@ -42,11 +41,10 @@ record AppearanceChapter(TourDriver driver, Appearance appearance, Parent root) 
   }
 
   private void show(String picture, String theme) {
-    FxThread.run(
-        () -> {
-          appearance.darkProperty().set(theme.equals("dark"));
-          appearance.projectorProperty().set(theme.equals("projector"));
-        });
+    FxThread.run(() -> {
+      appearance.darkProperty().set(theme.equals("dark"));
+      appearance.projectorProperty().set(theme.equals("projector"));
+    });
     driver.checkAndCapture(
         picture,
         "set the size, language and theme",

@@ -50,13 +50,12 @@ public final class LessonTour {
     var settings = ClusterSettings.of(1).withDiscovery(new DiscoveryChoice.Embedded(0));
     try (var viewModel = new LabViewModel(Cluster.start(settings), LabSettings.DEFAULT)) {
       var window =
-          FxThread.get(
-              () -> {
-                viewModel.appearance().projectorProperty().set(true);
-                var opened = new LabWindow(new Stage(), viewModel);
-                opened.show(WIDTH, HEIGHT);
-                return opened;
-              });
+          FxThread.get(() -> {
+            viewModel.appearance().projectorProperty().set(true);
+            var opened = new LabWindow(new Stage(), viewModel);
+            opened.show(WIDTH, HEIGHT);
+            return opened;
+          });
       try {
         return playAll(
             new TourDriver(window, new Screenshots(window, directory), out), viewModel.lessons());

@@ -24,18 +24,16 @@ record ScaleChapter(TourDriver driver) {
     driver.robot().choose("menu-cluster", shell.get("advanced"), shell.get("view.scale"));
     FxThread.until(() -> "the scale lab opens", () -> scene().isPresent());
     var scene = FxThread.get(() -> scene().orElseThrow());
-    FxThread.run(
-        () -> {
-          ((ChoiceBox<?>) scene.lookup("#scaleEnd")).getSelectionModel().select(SIZE_OPTION);
-          ((Button) scene.lookup(START)).fire();
-        });
+    FxThread.run(() -> {
+      ((ChoiceBox<?>) scene.lookup("#scaleEnd")).getSelectionModel().select(SIZE_OPTION);
+      ((Button) scene.lookup(START)).fire();
+    });
     untilFinished("the scale simulation", scene);
     driver.capture("33-scale-lab", scene);
-    FxThread.run(
-        () -> {
-          ((RadioButton) scene.lookup("#scaleKill")).fire();
-          ((Button) scene.lookup(START)).fire();
-        });
+    FxThread.run(() -> {
+      ((RadioButton) scene.lookup("#scaleKill")).fire();
+      ((Button) scene.lookup(START)).fire();
+    });
     untilFinished("the mass failure simulation", scene);
     driver.capture("33-mass-failure", scene);
     FxThread.run(scene.getWindow()::hide);

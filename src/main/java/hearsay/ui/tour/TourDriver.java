@@ -109,15 +109,14 @@ final class TourDriver {
 
   /// Shows the moment at which an update of this run was applied. The first has the number 1.
   void showUpdate(int number) {
-    FxThread.run(
-        () -> {
-          var timeline = viewModel().timeline();
-          timeline.seekTo(
-              timeline.journal().read(0, Integer.MAX_VALUE).stream()
-                  .filter(entry -> entry.event() instanceof JournalEvent.OperationsApplied)
-                  .toList()
-                  .get(number - 1));
-        });
+    FxThread.run(() -> {
+      var timeline = viewModel().timeline();
+      timeline.seekTo(
+          timeline.journal().read(0, Integer.MAX_VALUE).stream()
+              .filter(entry -> entry.event() instanceof JournalEvent.OperationsApplied)
+              .toList()
+              .get(number - 1));
+    });
   }
 
   boolean isLive() {
@@ -278,9 +277,8 @@ final class TourDriver {
   private static void holdHalfway(Cluster cluster, long nanos, CompletableFuture<Long> heldAt) {
     var now = cluster.journal().latest();
     if (now.flights().values().stream()
-        .anyMatch(
-            it ->
-                now.wouldChangeReceiver(it) && nanos - it.sentAtNanos() >= it.dueNanos() - nanos)) {
+        .anyMatch(it ->
+            now.wouldChangeReceiver(it) && nanos - it.sentAtNanos() >= it.dueNanos() - nanos)) {
       cluster.clock().freeze();
       heldAt.complete(now.position());
     } else {

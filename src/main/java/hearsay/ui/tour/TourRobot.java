@@ -48,14 +48,13 @@ final class TourRobot {
   /// Moves a slider by clicking its track. `position` is a fraction of the track's length.
   void slide(String id, double position) {
     var target =
-        FxThread.get(
-            () -> {
-              var node = node(id);
-              var thumb = node.lookup(".thumb").getLayoutBounds().getWidth();
-              var length = node.getLayoutBounds().getWidth() - thumb;
-              return node.localToScreen(
-                  thumb / 2 + position * length, node.getLayoutBounds().getHeight() / 2);
-            });
+        FxThread.get(() -> {
+          var node = node(id);
+          var thumb = node.lookup(".thumb").getLayoutBounds().getWidth();
+          var length = node.getLayoutBounds().getWidth() - thumb;
+          return node.localToScreen(
+              thumb / 2 + position * length, node.getLayoutBounds().getHeight() / 2);
+        });
     press(target);
     resetMouse();
   }
@@ -63,11 +62,10 @@ final class TourRobot {
   /// Clicks a control at a horizontal position given as a fraction of the control's width.
   void clickAt(String id, double fraction) {
     var target =
-        FxThread.get(
-            () -> {
-              var bounds = node(id).getLayoutBounds();
-              return node(id).localToScreen(fraction * bounds.getWidth(), bounds.getHeight() / 2);
-            });
+        FxThread.get(() -> {
+          var bounds = node(id).getLayoutBounds();
+          return node(id).localToScreen(fraction * bounds.getWidth(), bounds.getHeight() / 2);
+        });
     press(target);
     resetMouse();
   }
@@ -120,13 +118,12 @@ final class TourRobot {
   void chooseFromCard(String node, String... texts) {
     var id = "node-" + node;
     moveTo(id);
-    FxThread.run(
-        () -> {
-          var at = center(node(id));
-          var type = ContextMenuEvent.CONTEXT_MENU_REQUESTED;
-          var request = new ContextMenuEvent(type, 0, 0, at.getX(), at.getY(), false, null);
-          Event.fireEvent(node(id), request);
-        });
+    FxThread.run(() -> {
+      var at = center(node(id));
+      var type = ContextMenuEvent.CONTEXT_MENU_REQUESTED;
+      var request = new ContextMenuEvent(type, 0, 0, at.getX(), at.getY(), false, null);
+      Event.fireEvent(node(id), request);
+    });
     for (var text : texts) {
       chooseItem(text);
     }
@@ -177,10 +174,9 @@ final class TourRobot {
   /// would leave the most recently clicked control in its pressed state.
   private void resetMouse() {
     press(MouseButton.FORWARD);
-    act(
-        input ->
-            input.mouseMove(
-                window.stage().getX() + 2, window.stage().getY() + window.stage().getHeight() - 2));
+    act(input ->
+        input.mouseMove(
+            window.stage().getX() + 2, window.stage().getY() + window.stage().getHeight() - 2));
     FxThread.nextPulses();
   }
 

@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// The tour chapter that compares both counter types side by side.
 record TwinChapter(TourDriver driver, LabViewModel viewModel) {
   void play() {
-    FxThread.run(
-        () -> {
-          viewModel.appearance().levelProperty().set(DetailLevel.LECTURE);
-          viewModel.choice().startOver(); // or both sides would repeat the previous chapter
-          viewModel.choice().askFor(TwinVariant.of(Rule.VERSIONED));
-        });
+    FxThread.run(() -> {
+      viewModel.appearance().levelProperty().set(DetailLevel.LECTURE);
+      viewModel.choice().startOver(); // or both sides would repeat the previous chapter
+      viewModel.choice().askFor(TwinVariant.of(Rule.VERSIONED));
+    });
     driver.until("the new cluster runs", _ -> twin() != null);
     driver.until(
         "both clusters have started", now -> TourDriver.isConverged(now, 0) && twin() != null);

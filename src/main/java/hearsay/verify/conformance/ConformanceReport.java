@@ -116,14 +116,13 @@ public record ConformanceReport(
     Mark.of(results).ifPresent(mark -> root.put("mark", mark.code()));
     var topics = root.putObject("topics");
     byTopic()
-        .forEach(
-            (topic, some) ->
-                topics
-                    .putObject(topic.title())
-                    .put("passed", count(some, Outcome.PASSED))
-                    .put("failed", count(some, Outcome.FAILED))
-                    .put("skipped", count(some, Outcome.SKIPPED))
-                    .put("leftOut", count(some, Outcome.SKIPPED)));
+        .forEach((topic, some) ->
+            topics
+                .putObject(topic.title())
+                .put("passed", count(some, Outcome.PASSED))
+                .put("failed", count(some, Outcome.FAILED))
+                .put("skipped", count(some, Outcome.SKIPPED))
+                .put("leftOut", count(some, Outcome.SKIPPED)));
     var cases = root.putArray("cases");
     for (var result : results) {
       var each =

@@ -81,10 +81,9 @@ public final class ConformanceSuite {
       throws IOException, InterruptedException {
     var wanted =
         cases(target.rule()).stream()
-            .filter(
-                each ->
-                    isWanted.test(each.topic().title())
-                        || CaseTitles.aliases(each.id()).stream().anyMatch(isWanted))
+            .filter(each ->
+                isWanted.test(each.topic().title())
+                    || CaseTitles.aliases(each.id()).stream().anyMatch(isWanted))
             .toList();
     return new ConformanceSuite(target, ownAddress(target)).run(wanted);
   }

@@ -322,9 +322,8 @@ final class PnOracle implements Oracle {
       return entries.size() + " entries";
     }
     var text = new StringJoiner(", ");
-    entries.forEach(
-        (actor, tally) ->
-            text.add("%s +%d −%d".formatted(actor, tally.increments(), tally.decrements())));
+    entries.forEach((actor, tally) ->
+        text.add("%s +%d −%d".formatted(actor, tally.increments(), tally.decrements())));
     return text.toString();
   }
 }

@@ -67,22 +67,21 @@ public record Difference(Kind kind, Optional<Mismatch> mismatch) {
   /// already sees are just those values.
   public Optional<Detail> where(
       Detail oneName, String oneText, Detail otherName, String otherText) {
-    return mismatch.flatMap(
-        it -> {
-          int common = Arrays.mismatch(it.one().toCharArray(), it.other().toCharArray());
-          int from = Math.max(0, common - MAX_COMMON_CHARACTERS);
-          if (from == 0 && it.one().equals(oneText) && it.other().equals(otherText)) {
-            return Optional.empty();
-          }
-          return Optional.of(
-              Detail.of(
-                  "rule.differs",
-                  Printable.shortened("state" + it.path()),
-                  oneName,
-                  excerpt(it.one(), from),
-                  otherName,
-                  excerpt(it.other(), from)));
-        });
+    return mismatch.flatMap(it -> {
+      int common = Arrays.mismatch(it.one().toCharArray(), it.other().toCharArray());
+      int from = Math.max(0, common - MAX_COMMON_CHARACTERS);
+      if (from == 0 && it.one().equals(oneText) && it.other().equals(otherText)) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          Detail.of(
+              "rule.differs",
+              Printable.shortened("state" + it.path()),
+              oneName,
+              excerpt(it.one(), from),
+              otherName,
+              excerpt(it.other(), from)));
+    });
   }
 
   private static Detail excerpt(String value, int from) {

@@ -131,13 +131,12 @@ final class Laws<S> {
     return broken(equations)
         .filter(it -> showDifferently(state(it.left()), state(it.right())))
         .findFirst()
-        .or(
-            () ->
-                broken(equations)
-                    .filter(it -> tried.add(List.of(key(it.left()), key(it.right()))))
-                    .limit(MAX_PROBED_EQUATIONS)
-                    .filter(it -> others.stream().anyMatch(other -> tellsApart(other, it)))
-                    .findFirst())
+        .or(() ->
+            broken(equations)
+                .filter(it -> tried.add(List.of(key(it.left()), key(it.right()))))
+                .limit(MAX_PROBED_EQUATIONS)
+                .filter(it -> others.stream().anyMatch(other -> tellsApart(other, it)))
+                .findFirst())
         .map(this::counterexample);
   }
 

@@ -53,10 +53,8 @@ public record Mismatch(String path, String one, String other) {
     boolean isWrapper = WRAPPER.matcher(opening).matches();
     return first(
         IntStream.range(0, Math.max(a.size(), b.size()))
-            .mapToObj(
-                i ->
-                    between(
-                        isWrapper ? path : path + "[" + i + "]", element(a, i), element(b, i))));
+            .mapToObj(i ->
+                between(isWrapper ? path : path + "[" + i + "]", element(a, i), element(b, i))));
   }
 
   /// An entry in a list is compared as a whole, with its key.

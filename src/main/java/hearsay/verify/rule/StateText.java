@@ -15,14 +15,13 @@ final class StateText {
 
   static String of(PnCounter state) {
     var entries = new StringJoiner(", ", " (", ")").setEmptyValue("");
-    state.forEach(
-        (replica, tally) ->
-            entries.add(
-                ModelStep.replicaName(replica)
-                    + " +"
-                    + tally.increments()
-                    + " -"
-                    + tally.decrements()));
+    state.forEach((replica, tally) ->
+        entries.add(
+            ModelStep.replicaName(replica)
+                + " +"
+                + tally.increments()
+                + " -"
+                + tally.decrements()));
     return state.value().toString() + entries;
   }
 
@@ -44,14 +43,13 @@ final class StateText {
       }
       case Basis.Dots(var dots, var seen) -> {
         var list = new StringJoiner(", ").setEmptyValue(items);
-        dots.forEach(
-            dot ->
-                list.add(
-                    dot.item().keyword()
-                        + " "
-                        + ModelStep.replicaName(dot.replica())
-                        + ":"
-                        + dot.number()));
+        dots.forEach(dot ->
+            list.add(
+                dot.item().keyword()
+                    + " "
+                    + ModelStep.replicaName(dot.replica())
+                    + ":"
+                    + dot.number()));
         yield TEXTS.get("state.dots", list.toString(), vector(seen).strip());
       }
     };

@@ -310,13 +310,12 @@ public final class StorySearch<S> {
             .map(it -> it.after().state(it.step().node()))
             .toList();
     return laws.explain(played.stream().flatMap(it -> lawsAround(it).stream()).toList(), latest)
-        .map(
-            law ->
-                earlier
-                    .filter(it -> it.isLike(law))
-                    .filter(it -> it.story().steps().size() <= law.story().steps().size())
-                    .flatMap(it -> laws.explain(lawsOf(it), latest))
-                    .orElse(law));
+        .map(law ->
+            earlier
+                .filter(it -> it.isLike(law))
+                .filter(it -> it.story().steps().size() <= law.story().steps().size())
+                .flatMap(it -> laws.explain(lawsOf(it), latest))
+                .orElse(law));
   }
 
   private List<Played<S>> played(List<ModelStep> steps) {

@@ -160,11 +160,10 @@ final class StoryShrinker {
   /// Returns the nodes in the order in which the story names them.
   private List<Integer> nodes() {
     return steps().stream()
-        .flatMapToInt(
-            step ->
-                step instanceof ModelStep.Merge(int from, int node)
-                    ? IntStream.of(from, node)
-                    : IntStream.of(step.node()))
+        .flatMapToInt(step ->
+            step instanceof ModelStep.Merge(int from, int node)
+                ? IntStream.of(from, node)
+                : IntStream.of(step.node()))
         .distinct()
         .boxed()
         .toList();

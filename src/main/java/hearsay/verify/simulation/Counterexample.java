@@ -65,10 +65,9 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
 
   /// Searches all short schedules for a minimal one that exposes the injected bug.
   public static Optional<Counterexample> find(InjectedBug bug) {
-    return find(
-        nodes ->
-            SimulationSettings.of(nodes, Rule.PN, bug == InjectedBug.EARLY_ACK, 1)
-                .with(Topology.MESH, bug));
+    return find(nodes ->
+        SimulationSettings.of(nodes, Rule.PN, bug == InjectedBug.EARLY_ACK, 1)
+            .with(Topology.MESH, bug));
   }
 
   /// Finds a minimal schedule in which the versioned counter loses an update even though the nodes
@@ -131,9 +130,8 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
     }
     var schedule = new Schedule(settings, actions);
     return (Counters.isPn(settings.rule()) ? Simulation.run(schedule).violation() : loss(schedule))
-        .map(
-            violation ->
-                new Counterexample(steps.stream().map(Step::text).toList(), schedule, violation));
+        .map(violation ->
+            new Counterexample(steps.stream().map(Step::text).toList(), schedule, violation));
   }
 
   /// Uses [Verdict] to detect a lost update. The simulation itself would miss the loss, because it

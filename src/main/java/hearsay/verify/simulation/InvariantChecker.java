@@ -92,11 +92,10 @@ final class InvariantChecker {
 
   /// Records the entries that the initial state contains for nodes that no longer exist.
   void addHistoricalActors(PnCounter historicalActors) {
-    historicalActors.forEach(
-        (actor, tally) -> {
-          account(actor).published = tally;
-          account(actor).mayBeLost = true;
-        });
+    historicalActors.forEach((actor, tally) -> {
+      account(actor).published = tally;
+      account(actor).mayBeLost = true;
+    });
   }
 
   /// Records acknowledged operations. `isLogged` is true if [#durable] has already added them to
@@ -158,26 +157,24 @@ final class InvariantChecker {
 
   /// Records that a node lost its state. Operations that no other node stored are lost as well.
   void stateLost(String node) {
-    accounts.forEach(
-        (actor, account) -> {
-          account.mayBeLost |= actor.name().equals(node);
-          account.acknowledged =
-              new Tally(
-                  account.acknowledged.increments() - account.forgotten.increments(),
-                  account.acknowledged.decrements() - account.forgotten.decrements());
-          account.forgotten = Tally.ZERO;
-        });
+    accounts.forEach((actor, account) -> {
+      account.mayBeLost |= actor.name().equals(node);
+      account.acknowledged =
+          new Tally(
+              account.acknowledged.increments() - account.forgotten.increments(),
+              account.acknowledged.decrements() - account.forgotten.decrements());
+      account.forgotten = Tally.ZERO;
+    });
   }
 
   void checkRecovered(String node, CounterState state) {
     var entries = Counters.entries(state);
     if (entries != null) {
-      accounts.forEach(
-          (actor, account) -> {
-            if (actor.name().equals(node)) {
-              checkRecovered(actor, account, entries.tally(actor));
-            }
-          });
+      accounts.forEach((actor, account) -> {
+        if (actor.name().equals(node)) {
+          checkRecovered(actor, account, entries.tally(actor));
+        }
+      });
     }
   }
 

@@ -178,16 +178,15 @@ public final class Simulation {
     }
     world
         .recorder()
-        .add(
-            () ->
-                new JournalEvent.ClusterStarted(
-                    settings.rule(),
-                    settings.topology().text(),
-                    settings.hopNanos(),
-                    settings.seed(),
-                    settings.isLogged(),
-                    settings.bug(),
-                    GossipSettings.withInterval(settings.syncIntervalNanos())));
+        .add(() ->
+            new JournalEvent.ClusterStarted(
+                settings.rule(),
+                settings.topology().text(),
+                settings.hopNanos(),
+                settings.seed(),
+                settings.isLogged(),
+                settings.bug(),
+                GossipSettings.withInterval(settings.syncIntervalNanos())));
     if (settings.bug() == InjectedBug.AMNESIA) {
       world.recorder().add(() -> new JournalEvent.AmnesiaChanged(true));
     }
@@ -268,11 +267,10 @@ public final class Simulation {
       }
       case ScheduledAction.Replay(var node, var forgedSender) ->
           machine(node, true)
-              .ifPresent(
-                  machine ->
-                      machine(forgedSender, true)
-                          .filter(other -> areLinked(other, machine))
-                          .ifPresent(other -> world.network().replay(machine, other)));
+              .ifPresent(machine ->
+                  machine(forgedSender, true)
+                      .filter(other -> areLinked(other, machine))
+                      .ifPresent(other -> world.network().replay(machine, other)));
     }
   }
 
@@ -341,12 +339,11 @@ public final class Simulation {
     var one = states.getFirst();
     return machines().stream().allMatch(Machine::isIdle)
         && states.stream()
-            .allMatch(
-                state ->
-                    switch (state) {
-                      case PnCounter counter -> counter.equals(one);
-                      case VersionedCounter counter -> counter.version().equals(one.version());
-                      case CustomCounterState _ -> throw Feature.SIMULATOR.refused();
-                    });
+            .allMatch(state ->
+                switch (state) {
+                  case PnCounter counter -> counter.equals(one);
+                  case VersionedCounter counter -> counter.version().equals(one.version());
+                  case CustomCounterState _ -> throw Feature.SIMULATOR.refused();
+                });
   }
 }

@@ -57,11 +57,10 @@ class SchedulerTest {
   @Test
   void virtualTaskMayWaitLongerThanItsCaller() {
     long startNanos = virtual.nanoTime();
-    virtual.execute(
-        () -> {
-          virtual.sleep(LIMIT);
-          ran.add("sleeper");
-        });
+    virtual.execute(() -> {
+      virtual.sleep(LIMIT);
+      ran.add("sleeper");
+    });
     virtual.execute(() -> ran.add("other"));
 
     assertThat(virtual.await(() -> false, Duration.ofSeconds(1))).isFalse();

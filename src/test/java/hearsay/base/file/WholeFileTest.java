@@ -27,14 +27,13 @@ class WholeFileTest {
   void aFailureLeavesTheOldFileAndNothingElse() throws IOException {
     var file = Files.writeString(directory.resolve("file"), "old");
 
-    assertThatThrownBy(
-            () ->
-                AtomicFile.write(
-                    file,
-                    out -> {
-                      out.write(new byte[100_000]);
-                      throw new IOException("No space left on device");
-                    }))
+    assertThatThrownBy(() ->
+            AtomicFile.write(
+                file,
+                out -> {
+                  out.write(new byte[100_000]);
+                  throw new IOException("No space left on device");
+                }))
         .hasMessage(FILE.text("unwritable", file, "No space left on device"));
 
     assertThat(file).hasContent("old");
@@ -104,14 +103,13 @@ class WholeFileTest {
     var pipe = directory.resolve("pipe");
     make("mkfifo", pipe.toString());
     var read =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                return Files.readString(pipe);
-              } catch (IOException e) {
-                return e.toString();
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            return Files.readString(pipe);
+          } catch (IOException e) {
+            return e.toString();
+          }
+        });
 
     write(pipe, "new");
 

@@ -109,9 +109,8 @@ class CommandFilesTest {
           .filter(arg -> arg.originalStringValues().toString().contains("$"))
           .forEach(arg -> covered.add(name(command, arg)));
     }
-    HARMLESS.forEach(
-        (command, names) ->
-            Stream.of(names.split(" ")).forEach(it -> covered.add(command + " " + it)));
+    HARMLESS.forEach((command, names) ->
+        Stream.of(names.split(" ")).forEach(it -> covered.add(command + " " + it)));
 
     assertThat(textOptions(ROOT).filter(it -> !covered.contains(it)))
         .as("options to declare to CommandFiles and add to CLASHES, or to add to HARMLESS")

@@ -78,11 +78,10 @@ class OutputPathTest {
     return Stream.concat(
         command.getCommandSpec().args().stream()
             .filter(arg -> arg.auxiliaryTypes()[0] == Path.class && arg.converters().length == 0)
-            .map(
-                arg ->
-                    arg instanceof OptionSpec option
-                        ? option.longestName()
-                        : command.getCommandName() + " " + arg.paramLabel()),
+            .map(arg ->
+                arg instanceof OptionSpec option
+                    ? option.longestName()
+                    : command.getCommandName() + " " + arg.paramLabel()),
         command.getSubcommands().values().stream().flatMap(OutputPathTest::plainPaths));
   }
 }

@@ -266,10 +266,9 @@ class RuleFileCommandTest {
     var files = Stream.of("a.py", "-a.py", "pn").map(Path::of).map(RuleTexts::argument);
     assertThat(files.map(it -> it.replace(File.separatorChar, '/')))
         .containsExactly("a.py", "./-a.py", "./pn");
-    OperatingSystem.LINUX.simulate(
-        () ->
-            assertThat(RuleTexts.quoted(List.of("my $cart.py", "--python", "py")))
-                .isEqualTo("'my $cart.py' --python py"));
+    OperatingSystem.LINUX.simulate(() ->
+        assertThat(RuleTexts.quoted(List.of("my $cart.py", "--python", "py")))
+            .isEqualTo("'my $cart.py' --python py"));
   }
 
   @ParameterizedTest

@@ -28,10 +28,9 @@ class HelpOverviewTest {
     assertThat(help.lines()).hasSizeLessThanOrEqualTo(30).allMatch(line -> line.length() <= 80);
     assertThat(help.lines().filter(line -> line.startsWith("  hearsay ")))
         .isNotEmpty()
-        .allSatisfy(
-            line ->
-                RootCommand.commandLine()
-                    .setCaseInsensitiveEnumValuesAllowed(true)
-                    .parseArgs(line.replace("  hearsay ", "").split(" ")));
+        .allSatisfy(line ->
+            RootCommand.commandLine()
+                .setCaseInsensitiveEnumValuesAllowed(true)
+                .parseArgs(line.replace("  hearsay ", "").split(" ")));
   }
 }

@@ -88,10 +88,9 @@ class PracticeSheetsTest {
           .as("%s", key)
           .hasSameSizeAs(key.get("boxes"))
           .allMatch(it -> question.textIn(it).isEmpty())
-          .allMatch(
-              it ->
-                  question.millimetres(it.getHeight()) >= 7
-                      && question.millimetres(it.getWidth()) >= 10);
+          .allMatch(it ->
+              question.millimetres(it.getHeight()) >= 7
+                  && question.millimetres(it.getWidth()) >= 10);
       assertThat(question.smallestFontPoints()).as("%s", key).isGreaterThanOrEqualTo(8);
       assertThat(
               question.arrowPoints().filter(at -> boxes.stream().anyMatch(it -> it.contains(at))))
@@ -158,10 +157,8 @@ class PracticeSheetsTest {
         .map(it -> it.group(1) + it.group(2) + it.group(3))
         .isEqualTo(
             pairs.stream()
-                .map(
-                    it ->
-                        "%c%s%c"
-                            .formatted('a' + it.first(), it.answer().title(), 'a' + it.second()))
+                .map(it ->
+                    "%c%s%c".formatted('a' + it.first(), it.answer().title(), 'a' + it.second()))
                 .toList());
   }
 

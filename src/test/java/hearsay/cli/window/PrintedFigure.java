@@ -33,10 +33,9 @@ record PrintedFigure(String html) {
 
   List<Rectangle2D> boxes() {
     return find("<rect [^>]*stroke=[^>]*>")
-        .map(
-            it ->
-                new Rectangle2D(
-                    number(it, "x"), number(it, "y"), number(it, "width"), number(it, "height")))
+        .map(it ->
+            new Rectangle2D(
+                number(it, "x"), number(it, "y"), number(it, "width"), number(it, "height")))
         .toList();
   }
 
@@ -56,11 +55,10 @@ record PrintedFigure(String html) {
             .min(Comparator.comparingDouble(caption::distance))
             .orElseThrow();
     Comparator<Rectangle2D> nearness =
-        Comparator.comparingDouble(
-            it ->
-                dot.distance(
-                    Math.clamp(dot.getX(), it.getMinX(), it.getMaxX()),
-                    Math.clamp(dot.getY(), it.getMinY(), it.getMaxY())));
+        Comparator.comparingDouble(it ->
+            dot.distance(
+                Math.clamp(dot.getX(), it.getMinX(), it.getMaxX()),
+                Math.clamp(dot.getY(), it.getMinY(), it.getMaxY())));
     return textIn(boxes().stream().min(nearness).orElseThrow());
   }
 
@@ -71,14 +69,12 @@ record PrintedFigure(String html) {
   /// Returns a point for each pixel of every arrow.
   Stream<Point2D> arrowPoints() {
     return find("<line [^>]*>")
-        .flatMap(
-            line -> {
-              var from = point(line, "x1", "y1");
-              var to = point(line, "x2", "y2");
-              var length = from.distance(to);
-              return IntStream.range(0, (int) length)
-                  .mapToObj(at -> from.interpolate(to, at / length));
-            });
+        .flatMap(line -> {
+          var from = point(line, "x1", "y1");
+          var to = point(line, "x2", "y2");
+          var length = from.distance(to);
+          return IntStream.range(0, (int) length).mapToObj(at -> from.interpolate(to, at / length));
+        });
   }
 
   double millimetres(double pixels) {

@@ -102,11 +102,10 @@ class ClusterClockTest {
         });
     began.await();
     var pause =
-        Thread.startVirtualThread(
-            () -> {
-              clock.pause();
-              ran.add(clock.awaitTask(Long.MAX_VALUE) ? "paused" : "timeout");
-            });
+        Thread.startVirtualThread(() -> {
+          clock.pause();
+          ran.add(clock.awaitTask(Long.MAX_VALUE) ? "paused" : "timeout");
+        });
     eventually().until(clock::isStopped);
     assertThat(clock.awaitTask(0)).isFalse();
 

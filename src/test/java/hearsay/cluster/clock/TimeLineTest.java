@@ -55,15 +55,14 @@ class TimeLineTest {
     var wentBack = new AtomicBoolean();
     var reader =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  var last = line.nowNanos();
-                  while (!isDone.get()) {
-                    var now = line.nowNanos();
-                    wentBack.compareAndSet(false, now < last);
-                    last = now;
-                  }
-                });
+            .start(() -> {
+              var last = line.nowNanos();
+              while (!isDone.get()) {
+                var now = line.nowNanos();
+                wentBack.compareAndSet(false, now < last);
+                last = now;
+              }
+            });
 
     for (var i = 0; i < 20_000; i++) {
       line.setRate(i % 3 / 2.0);

@@ -104,11 +104,9 @@ class ForeignNodeJoinsTest {
     assertThat(cluster.links()).contains(from("n1"), to("n1"));
     assertThat(now().running()).hasSize(3);
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(
-                        Objects.requireNonNull(now().environment().discovery()).registeredNodes())
-                    .containsExactlyInAnyOrder("n1", "n2", "n3", stranger.name()));
+        .untilAsserted(() ->
+            assertThat(Objects.requireNonNull(now().environment().discovery()).registeredNodes())
+                .containsExactlyInAnyOrder("n1", "n2", "n3", stranger.name()));
     eventually().until(() -> stranger.bytesHeard() > 0);
     cluster.operate("n1", 1);
     awaitConverged(cluster, 1);

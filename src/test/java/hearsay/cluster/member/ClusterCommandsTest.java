@@ -41,13 +41,12 @@ class ClusterCommandsTest {
     try (var cluster = Clusters.start(4)) {
       var halves = Partitions.halves(cluster.nodes(), cluster.links());
       var cutter =
-          Thread.startVirtualThread(
-              () -> {
-                for (var i = 0; i < 300; i++) {
-                  cluster.linkEditor().sever(halves.links());
-                  cluster.linkEditor().heal(halves.links());
-                }
-              });
+          Thread.startVirtualThread(() -> {
+            for (var i = 0; i < 300; i++) {
+              cluster.linkEditor().sever(halves.links());
+              cluster.linkEditor().heal(halves.links());
+            }
+          });
       var answers = new ArrayList<CompletableFuture<Void>>();
       for (var i = 0; i < clicks; i++) {
         answers.add(
@@ -120,10 +119,9 @@ class ClusterCommandsTest {
 
       assertThat(prepared.values())
           .hasSize(3)
-          .allSatisfy(
-              node ->
-                  assertThatThrownBy(() -> new Socket("127.0.0.1", node.address().port()).close())
-                      .isInstanceOf(ConnectException.class));
+          .allSatisfy(node ->
+              assertThatThrownBy(() -> new Socket("127.0.0.1", node.address().port()).close())
+                  .isInstanceOf(ConnectException.class));
     }
   }
 
@@ -162,8 +160,7 @@ class ClusterCommandsTest {
 
   private static boolean hasSentSince(Cluster cluster, long position, Link link) {
     return cluster.journal().read(position, Integer.MAX_VALUE).stream()
-        .anyMatch(
-            entry ->
-                entry.event() instanceof JournalEvent.FrameSent sent && sent.link().equals(link));
+        .anyMatch(entry ->
+            entry.event() instanceof JournalEvent.FrameSent sent && sent.link().equals(link));
   }
 }

@@ -104,10 +104,9 @@ class DrawnLogTest {
 
   private List<String> drawn(Cluster cluster, Time time) {
     return disk(cluster, time).cells().stream()
-        .map(
-            cell ->
-                (cell.isSnapshot() ? "snapshot " : "")
-                    + cell.parts().stream().map(it -> it.label() + ":" + it.figure()).toList())
+        .map(cell ->
+            (cell.isSnapshot() ? "snapshot " : "")
+                + cell.parts().stream().map(it -> it.label() + ":" + it.figure()).toList())
         .toList();
   }
 
@@ -127,13 +126,12 @@ class DrawnLogTest {
     } else if (record.isSnapshot()) {
       parts.add(":" + value);
     } else if (record.content() instanceof PnCounter counter) {
-      counter.forEach(
-          (actor, it) ->
-              parts.add(
-                  actor.name()
-                      + ":"
-                      + it.increments()
-                      + (it.decrements() == 0 ? "" : "−" + it.decrements())));
+      counter.forEach((actor, it) ->
+          parts.add(
+              actor.name()
+                  + ":"
+                  + it.increments()
+                  + (it.decrements() == 0 ? "" : "−" + it.decrements())));
     }
     return (record.isSnapshot() ? "snapshot " : "") + parts;
   }

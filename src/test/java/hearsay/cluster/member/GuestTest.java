@@ -32,11 +32,10 @@ class GuestTest {
 
       await()
           .atMost(LIMIT)
-          .until(
-              () ->
-                  cluster.journal().latest().nodes().values().stream()
-                      .filter(NodeSnapshot::isExternal)
-                      .anyMatch(guest -> guest.shownValue().equals(BigInteger.valueOf(3))));
+          .until(() ->
+              cluster.journal().latest().nodes().values().stream()
+                  .filter(NodeSnapshot::isExternal)
+                  .anyMatch(guest -> guest.shownValue().equals(BigInteger.valueOf(3))));
     }
   }
 

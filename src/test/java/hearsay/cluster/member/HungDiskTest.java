@@ -78,11 +78,10 @@ class HungDiskTest {
         .atMost(Duration.ofSeconds(60))
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(5))
-        .until(
-            () -> {
-              lab.pulse(System.nanoTime());
-              return condition.call();
-            });
+        .until(() -> {
+          lab.pulse(System.nanoTime());
+          return condition.call();
+        });
   }
 
   @Test

@@ -236,10 +236,9 @@ class LoggedClusterTest {
     cluster.removeNode("n2");
 
     eventually()
-        .untilAsserted(
-            () ->
-                assertThat(verdict())
-                    .isEqualTo(new Verdict.LostWithCrash(Map.of("n2", new Tally(2, 0)))));
+        .untilAsserted(() ->
+            assertThat(verdict())
+                .isEqualTo(new Verdict.LostWithCrash(Map.of("n2", new Tally(2, 0)))));
   }
 
   @Test

@@ -19,23 +19,20 @@ class RewiringTest {
       Clusters.awaitConverged(cluster, 1);
       // Each frame is handled, and so is what answers it: no prune is yet to come.
       Clusters.eventually()
-          .until(
-              () -> {
-                var end = cluster.journal().end();
-                return Clusters.openFlights(cluster).isEmpty()
-                    && cluster.nodes().stream()
-                        .allMatch(
-                            node -> cluster.member(node).runner().awaitHandled(Clusters.SECOND))
-                    && cluster.journal().end() == end;
-              });
+          .until(() -> {
+            var end = cluster.journal().end();
+            return Clusters.openFlights(cluster).isEmpty()
+                && cluster.nodes().stream()
+                    .allMatch(node -> cluster.member(node).runner().awaitHandled(Clusters.SECOND))
+                && cluster.journal().end() == end;
+          });
 
       cluster.setTopology(sparse);
 
       Clusters.eventually()
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.journal().latest().links().values())
-                      .noneMatch(RewiringTest::isPruned));
+          .untilAsserted(() ->
+              assertThat(cluster.journal().latest().links().values())
+                  .noneMatch(RewiringTest::isPruned));
     }
   }
 

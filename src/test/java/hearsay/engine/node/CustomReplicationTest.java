@@ -110,10 +110,9 @@ class CustomReplicationTest {
   @Test
   void failingMergeIsReportedOnceUntilTheStateChangesAndAPullIsStillAnswered() {
     var rule =
-        TestRules.oneNumber(
-            (_, _) -> {
-              throw EXCEPTION;
-            });
+        TestRules.oneNumber((_, _) -> {
+          throw EXCEPTION;
+        });
     var node = node(1, rule);
     var before = (WholeState) node.state();
     var pull = Message.Whole.pull(pushAfter(rule, 1).state());

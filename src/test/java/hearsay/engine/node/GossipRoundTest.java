@@ -74,11 +74,10 @@ class GossipRoundTest {
   void everyFifthRoundProbes() {
     var probing =
         IntStream.rangeClosed(1, 20)
-            .filter(
-                i -> {
-                  round.begin(round.nextNanos());
-                  return round.isProbing();
-                });
+            .filter(i -> {
+              round.begin(round.nextNanos());
+              return round.isProbing();
+            });
 
     assertThat(probing).containsExactly(5, 10, 15, 20);
   }

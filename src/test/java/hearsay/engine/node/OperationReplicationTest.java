@@ -171,12 +171,11 @@ class OperationReplicationTest {
   void onlyCausalOrderNeverDeliversAnEffectBeforeItsCause(DeliveryOrder order) {
     var violating =
         LongStream.rangeClosed(1, SEEDS)
-            .filter(
-                seed -> {
-                  var world = new World(order, seed).runWithFaults();
-                  world.runWithoutFaults();
-                  return world.beforeCause > 0;
-                })
+            .filter(seed -> {
+              var world = new World(order, seed).runWithFaults();
+              world.runWithoutFaults();
+              return world.beforeCause > 0;
+            })
             .boxed()
             .toList();
 
@@ -241,12 +240,11 @@ class OperationReplicationTest {
 
   private static List<Reception> receptions(World world) {
     return world.effects.stream()
-        .<Reception>mapMulti(
-            (effect, out) -> {
-              if (effect instanceof Effect.Publish(NodeObservation.FrameHandled frame)) {
-                out.accept(frame.reception());
-              }
-            })
+        .<Reception>mapMulti((effect, out) -> {
+          if (effect instanceof Effect.Publish(NodeObservation.FrameHandled frame)) {
+            out.accept(frame.reception());
+          }
+        })
         .toList();
   }
 }

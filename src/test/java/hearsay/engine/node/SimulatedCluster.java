@@ -378,19 +378,17 @@ public final class SimulatedCluster {
     StepInvariants.check(event, effects, before, after);
     if (isLogged) {
       ((PnCounter) after)
-          .forEach(
-              (actor, tally) ->
-                  assertThat(disks.get(actor.name()).covers(actor, tally))
-                      .as("%s %s is on the disk of its node", actor, tally)
-                      .isTrue());
+          .forEach((actor, tally) ->
+              assertThat(disks.get(actor.name()).covers(actor, tally))
+                  .as("%s %s is on the disk of its node", actor, tally)
+                  .isTrue());
     } else if (outsider == null
         && event instanceof Event.FrameReceived
         && after instanceof PnCounter counter) {
-      counter.forEach(
-          (actor, tally) ->
-              assertThat(acknowledged.getOrDefault(actor, Tally.ZERO).covers(tally))
-                  .as("%s %s is acknowledged", actor, tally)
-                  .isTrue());
+      counter.forEach((actor, tally) ->
+          assertThat(acknowledged.getOrDefault(actor, Tally.ZERO).covers(tally))
+              .as("%s %s is acknowledged", actor, tally)
+              .isTrue());
     }
   }
 }

@@ -90,12 +90,11 @@ class StrangersClaimsTest {
     for (int i = 2; i <= NODES; i++) {
       assertThat(cluster.node(i).state()).as(when).isEqualTo(state);
     }
-    state.forEach(
-        (actor, tally) -> {
-          var counted = acknowledged.getOrDefault(actor, Tally.ZERO);
-          var atMost = counted.max(claimed.getOrDefault(actor, Tally.ZERO));
-          assertThat(atMost.covers(tally)).as("%s: %s is %s", when, actor, tally).isTrue();
-        });
+    state.forEach((actor, tally) -> {
+      var counted = acknowledged.getOrDefault(actor, Tally.ZERO);
+      var atMost = counted.max(claimed.getOrDefault(actor, Tally.ZERO));
+      assertThat(atMost.covers(tally)).as("%s: %s is %s", when, actor, tally).isTrue();
+    });
     acknowledged.forEach(
         (actor, counted) -> assertThat(state.tally(actor).covers(counted)).as(when).isTrue());
   }

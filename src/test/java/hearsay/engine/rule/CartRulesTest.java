@@ -146,14 +146,13 @@ class CartRulesTest {
     var rule = CartRules.of(Rule.OR_SET);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () -> {
-              var state = rule.empty();
-              for (int i = 0; i < 100; i++) {
-                state = rule.apply(state, add(MILK, new ActorId("n".repeat(255), i), 1, 0));
-                assertThat(state.length()).isLessThanOrEqualTo(CartRules.MAX_PAYLOAD_CHARS);
-              }
-            })
+        .isThrownBy(() -> {
+          var state = rule.empty();
+          for (int i = 0; i < 100; i++) {
+            state = rule.apply(state, add(MILK, new ActorId("n".repeat(255), i), 1, 0));
+            assertThat(state.length()).isLessThanOrEqualTo(CartRules.MAX_PAYLOAD_CHARS);
+          }
+        })
         .withMessageContaining("longer than");
   }
 

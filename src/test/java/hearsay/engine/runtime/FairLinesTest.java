@@ -121,11 +121,10 @@ class FairLinesTest {
 
   /// Frames of connection 1 are dear, others cheap.
   private void serveByConnection() {
-    lines.serve(
-        item ->
-            handle(
-                item,
-                item instanceof MailboxItem.Arrival a && a.id().connection() == 1 ? DEAR : CHEAP));
+    lines.serve(item ->
+        handle(
+            item,
+            item instanceof MailboxItem.Arrival a && a.id().connection() == 1 ? DEAR : CHEAP));
   }
 
   private void handle(MailboxItem.Scheduled item, long nanos) {

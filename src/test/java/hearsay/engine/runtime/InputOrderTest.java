@@ -71,11 +71,10 @@ class InputOrderTest {
   void aFloodOfLocalInputsDoesNotStarveAMessage(Input input) {
     node.start();
 
-    whileBusy(
-        () -> {
-          flood(input, FLOOD);
-          submit(Input.MESSAGE);
-        });
+    whileBusy(() -> {
+      flood(input, FLOOD);
+      submit(Input.MESSAGE);
+    });
 
     assertThat(handled.indexOf(Input.MESSAGE)).isBetween(0, 2);
   }

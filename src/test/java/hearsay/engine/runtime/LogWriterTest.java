@@ -84,11 +84,10 @@ class LogWriterTest {
     await().atMost(GENEROUS).until(() -> log.begun.get() == 1);
     await()
         .atMost(GENEROUS)
-        .untilAsserted(
-            () -> {
-              writer.scheduleFlush(SELF, NEWS);
-              assertThat(clock.waiting()).isEqualTo(1);
-            });
+        .untilAsserted(() -> {
+          writer.scheduleFlush(SELF, NEWS);
+          assertThat(clock.waiting()).isEqualTo(1);
+        });
     log.answer = new Log.Appended.Durable();
     writer.flush(SELF, NEWS);
 

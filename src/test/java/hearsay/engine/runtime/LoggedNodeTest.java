@@ -322,12 +322,11 @@ class LoggedNodeTest {
 
     for (var caller = 0; caller < 64; caller++) {
       callers.add(
-          Thread.startVirtualThread(
-              () -> {
-                for (var i = 0; i < 200; i++) {
-                  runner.operate(1, 0).join();
-                }
-              }));
+          Thread.startVirtualThread(() -> {
+            for (var i = 0; i < 200; i++) {
+              runner.operate(1, 0).join();
+            }
+          }));
     }
     for (var caller : callers) {
       assertThat(caller.join(GENEROUS)).isTrue();

@@ -132,12 +132,11 @@ class NodeRunnerTest {
     for (var caller = 0; caller < 4; caller++) {
       callers.add(
           Thread.ofPlatform()
-              .start(
-                  () -> {
-                    for (var i = 0; i < 10_000; i++) {
-                      runner.operate(1, 0).join();
-                    }
-                  }));
+              .start(() -> {
+                for (var i = 0; i < 10_000; i++) {
+                  runner.operate(1, 0).join();
+                }
+              }));
     }
     for (var caller : callers) {
       caller.join();

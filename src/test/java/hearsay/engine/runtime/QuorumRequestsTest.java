@@ -118,10 +118,9 @@ class QuorumRequestsTest {
 
   private void assertRefused(CompletableFuture<QuorumOutcome> write, Outcome.Cause expected) {
     assertThat(outcome(write))
-        .matches(
-            outcome ->
-                outcome instanceof QuorumOutcome.Failed(Outcome.Refused(var cause, _))
-                    && cause == expected);
+        .matches(outcome ->
+            outcome instanceof QuorumOutcome.Failed(Outcome.Refused(var cause, _))
+                && cause == expected);
     assertThat(node.state().asCounter().value()).isZero();
   }
 

@@ -113,13 +113,12 @@ class SerialLoopTest {
     for (var caller = 0; caller < 8; caller++) {
       callers.add(
           Thread.ofVirtual()
-              .start(
-                  () -> {
-                    for (var i = 0; i < 10_000; i++) {
-                      work.add(i);
-                      loop.run();
-                    }
-                  }));
+              .start(() -> {
+                for (var i = 0; i < 10_000; i++) {
+                  work.add(i);
+                  loop.run();
+                }
+              }));
     }
 
     for (var caller : callers) {

@@ -49,11 +49,10 @@ final class SteppedClock implements Clock {
         tasks.stream()
             .filter(task -> task.atNanos() <= end)
             .min(Comparator.comparingLong(Task::atNanos));
-    due.ifPresent(
-        task -> {
-          tasks.remove(task);
-          nowNanos = Math.max(nowNanos, task.atNanos());
-        });
+    due.ifPresent(task -> {
+      tasks.remove(task);
+      nowNanos = Math.max(nowNanos, task.atNanos());
+    });
     return due.map(Task::action).orElse(null);
   }
 

@@ -91,11 +91,10 @@ class DashboardTest {
     one.runner().operate(1, 0).join();
 
     await()
-        .untilAsserted(
-            () -> {
-              assertThat(lag(lost)).isGreaterThan(3);
-              assertThat(lag(other)).isLessThan(lag(lost) - 1);
-            });
+        .untilAsserted(() -> {
+          assertThat(lag(lost)).isGreaterThan(3);
+          assertThat(lag(other)).isLessThan(lag(lost) - 1);
+        });
     assertThat(metrics(other))
         .contains(
             "hearsay_peer_lag_seconds{peer=\"%s\"}".formatted(one.runner().settings().address()))

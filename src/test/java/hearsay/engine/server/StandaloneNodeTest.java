@@ -81,11 +81,10 @@ class StandaloneNodeTest {
 
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () ->
-                assertThat(List.of(n1, twin))
-                    .extracting(node -> node.runner().state().asCounter().value())
-                    .containsOnly(BigInteger.valueOf(11)));
+        .untilAsserted(() ->
+            assertThat(List.of(n1, twin))
+                .extracting(node -> node.runner().state().asCounter().value())
+                .containsOnly(BigInteger.valueOf(11)));
     assertThat(said)
         .anyMatch(
             line -> line.contains("restored from a backup, so the node continues with the new"));
@@ -128,10 +127,8 @@ class StandaloneNodeTest {
     assertThat(address.host()).isEqualTo("localhost");
     await()
         .atMost(Duration.ofSeconds(60))
-        .untilAsserted(
-            () ->
-                assertThat(n1.runner().state().asCounter().value())
-                    .isEqualTo(BigInteger.valueOf(3)));
+        .untilAsserted(() ->
+            assertThat(n1.runner().state().asCounter().value()).isEqualTo(BigInteger.valueOf(3)));
     assertThat(n2.runner().peers()).singleElement().matches(peer -> peer.address().equals(address));
     assertThat(said).anyMatch(line -> line.endsWith("advertised as " + address));
   }
@@ -166,11 +163,10 @@ class StandaloneNodeTest {
     server.accept(List.of(PeerAddress.parse("127.0.0.1:4")));
 
     await()
-        .untilAsserted(
-            () ->
-                assertThat(runner.peers())
-                    .extracting(peer -> peer.address().port())
-                    .containsExactly(2, 3, 4));
+        .untilAsserted(() ->
+            assertThat(runner.peers())
+                .extracting(peer -> peer.address().port())
+                .containsExactly(2, 3, 4));
   }
 
   @Test

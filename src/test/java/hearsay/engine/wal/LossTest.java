@@ -72,11 +72,10 @@ class LossTest {
 
   @Test
   void whatGoesWhileTheDiskIsWaitedForIsNoticedBeforeThePromise() {
-    disk.duringForce(
-        () -> {
-          Backup.delete(home);
-          outliveTheLease();
-        });
+    disk.duringForce(() -> {
+      Backup.delete(home);
+      outliveTheLease();
+    });
 
     assertThat(log.append(OWN, own(2))).isInstanceOf(Appended.Unknown.class);
     assertThat(log.append(OWN, own(2))).isInstanceOf(Appended.NotWritten.class);
@@ -85,11 +84,10 @@ class LossTest {
 
   @Test
   void whoTakesTheLockWhileTheDiskIsWaitedForIsNoticedBeforeThePromise() {
-    disk.duringForce(
-        () -> {
-          delete(home.resolve(DirectoryLock.FILE));
-          outliveTheLease();
-        });
+    disk.duringForce(() -> {
+      delete(home.resolve(DirectoryLock.FILE));
+      outliveTheLease();
+    });
 
     assertThat(log.append(OWN, own(2))).isInstanceOf(Appended.Unknown.class);
     log.abandon();
@@ -99,11 +97,10 @@ class LossTest {
   @ValueSource(booleans = {true, false})
   void aSegmentThatGoesWhileItIsWrittenToIsFollowedByOneThatHoldsAll(boolean isReplaced) {
     log.append(OWN, Logs.state(1, 9));
-    disk.duringForce(
-        () -> {
-          takeSegment(isReplaced);
-          outliveTheLease();
-        });
+    disk.duringForce(() -> {
+      takeSegment(isReplaced);
+      outliveTheLease();
+    });
 
     assertThat(log.append(OWN, own(2))).isInstanceOf(Appended.Unknown.class);
     assertThat(log.append(OWN, own(3))).isEqualTo(new Appended.Durable());

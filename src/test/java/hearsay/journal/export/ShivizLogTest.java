@@ -74,21 +74,20 @@ class ShivizLogTest {
       var joined = new TreeMap<String, Long>();
       event
           .clock()
-          .forEach(
-              (host, time) -> {
-                assertThat(byHost).as("hosts that %s names", event).containsKey(host);
-                assertThat(time)
-                    .as("%s in %s", host, event)
-                    .isBetween(1L, (long) byHost.get(host).size());
-                long known = host.equals(event.host()) ? time - 1 : time;
-                if (known > 0) {
-                  byHost
-                      .get(host)
-                      .get((int) known - 1)
-                      .clock()
-                      .forEach((h, t) -> joined.merge(h, t, Math::max));
-                }
-              });
+          .forEach((host, time) -> {
+            assertThat(byHost).as("hosts that %s names", event).containsKey(host);
+            assertThat(time)
+                .as("%s in %s", host, event)
+                .isBetween(1L, (long) byHost.get(host).size());
+            long known = host.equals(event.host()) ? time - 1 : time;
+            if (known > 0) {
+              byHost
+                  .get(host)
+                  .get((int) known - 1)
+                  .clock()
+                  .forEach((h, t) -> joined.merge(h, t, Math::max));
+            }
+          });
       joined.put(event.host(), event.time());
       assertThat(event.clock()).as("the join of what %s knows", event).isEqualTo(joined);
     }

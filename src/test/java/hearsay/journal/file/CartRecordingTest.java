@@ -102,10 +102,8 @@ class CartRecordingTest {
     var lines = SessionFixtures.lines(SessionFixtures.of(run(Rule.OR_SET).journal()));
     assertThat(lines).anyMatch(line -> line.contains(valid));
 
-    assertThatThrownBy(
-            () ->
-                SessionFixtures.read(
-                    lines.stream().map(line -> line.replace(valid, edited)).toList()))
+    assertThatThrownBy(() ->
+            SessionFixtures.read(lines.stream().map(line -> line.replace(valid, edited)).toList()))
         .isInstanceOf(SessionException.class)
         .hasMessageContaining(cause);
   }

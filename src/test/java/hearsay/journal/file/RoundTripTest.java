@@ -125,11 +125,10 @@ class RoundTripTest {
         unseated.stream()
             .map(line -> line.replace("\"version\":15", "\"version\":1"))
             .map(line -> line.replaceFirst(",\"originMillis\":\\d+", ""))
-            .map(
-                line ->
-                    line.startsWith("{\"base\"")
-                        ? line.replaceFirst("}}$", ",\"judgement\":{}}}")
-                        : line)
+            .map(line ->
+                line.startsWith("{\"base\"")
+                    ? line.replaceFirst("}}$", ",\"judgement\":{}}}")
+                    : line)
             .toList();
     assertThat(lines).anyMatch(line -> line.contains("judgement"));
 
@@ -261,12 +260,11 @@ class RoundTripTest {
     var journal = new Journal(System::nanoTime, 2_000);
     var writer =
         Thread.ofPlatform()
-            .start(
-                () -> {
-                  while (!Thread.currentThread().isInterrupted()) {
-                    journal.append(new JournalEvent.Warned("n1", Detail.literal("anything")));
-                  }
-                });
+            .start(() -> {
+              while (!Thread.currentThread().isInterrupted()) {
+                journal.append(new JournalEvent.Warned("n1", Detail.literal("anything")));
+              }
+            });
     try {
       Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> journal.begin() > 0);
       for (int i = 0; i < 200; i++) {

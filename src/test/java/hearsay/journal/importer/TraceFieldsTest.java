@@ -108,10 +108,9 @@ class TraceFieldsTest {
     var journal = read("{'node':'a','event':'crash','value':4}").journal();
 
     assertThat(journal.read(0, (int) journal.end()))
-        .anyMatch(
-            entry ->
-                entry.event() instanceof JournalEvent.OperationsApplied applied
-                    && String.valueOf(Objects.requireNonNull(applied.note()).value()).equals("4"));
+        .anyMatch(entry ->
+            entry.event() instanceof JournalEvent.OperationsApplied applied
+                && String.valueOf(Objects.requireNonNull(applied.note()).value()).equals("4"));
   }
 
   @ParameterizedTest

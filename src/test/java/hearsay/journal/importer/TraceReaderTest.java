@@ -286,10 +286,9 @@ class TraceReaderTest {
     assertThat(own.latest().nodes().values())
         .filteredOn(NodeSnapshot::isRunning)
         .isNotEmpty()
-        .allSatisfy(
-            node ->
-                assertThat(session.journal().latest().node(node.name()).orElseThrow().shownValue())
-                    .isEqualTo(node.shownValue()));
+        .allSatisfy(node ->
+            assertThat(session.journal().latest().node(node.name()).orElseThrow().shownValue())
+                .isEqualTo(node.shownValue()));
   }
 
   @Test
@@ -344,10 +343,8 @@ class TraceReaderTest {
     }
 
     for (var text : List.of(lines, rumours.toString().getBytes(StandardCharsets.UTF_8))) {
-      assertThatThrownBy(
-              () ->
-                  TraceReader.read(
-                      TraceReader.Format.JSON, new ByteArrayInputStream(text), 0, 200_000))
+      assertThatThrownBy(() ->
+              TraceReader.read(TraceReader.Format.JSON, new ByteArrayInputStream(text), 0, 200_000))
           .isInstanceOf(SessionException.class)
           .hasMessageFindingMatch(RECORDING.pattern("memory", ANY));
     }

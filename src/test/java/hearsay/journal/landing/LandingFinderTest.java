@@ -263,11 +263,10 @@ class LandingFinderTest {
     var caughtUp =
         run.moments(isInside).stream()
             .filter(it -> it.entry().position() > begin)
-            .dropWhile(
-                it ->
-                    !(it.entry().event() instanceof JournalEvent.FrameDelivered delivery
-                        && delivery.link().to().equals(node)
-                        && !delivery.before().equals(delivery.after())))
+            .dropWhile(it ->
+                !(it.entry().event() instanceof JournalEvent.FrameDelivered delivery
+                    && delivery.link().to().equals(node)
+                    && !delivery.before().equals(delivery.after())))
             .toList();
     var repair = caughtUp.getFirst();
     long readNanos =

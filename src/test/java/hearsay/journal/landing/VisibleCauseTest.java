@@ -146,16 +146,15 @@ class VisibleCauseTest {
       return List.of(number(null, false, "v" + delivery.after().version()));
     }
     var numbers = new ArrayList<String>();
-    after.forEach(
-        (actor, tally) -> {
-          var old = delivery.before().history().tally(actor);
-          if (tally.increments() > old.increments()) {
-            numbers.add(number(actor, false, Long.toString(tally.increments())));
-          }
-          if (tally.decrements() > old.decrements()) {
-            numbers.add(number(actor, true, Long.toString(tally.decrements())));
-          }
-        });
+    after.forEach((actor, tally) -> {
+      var old = delivery.before().history().tally(actor);
+      if (tally.increments() > old.increments()) {
+        numbers.add(number(actor, false, Long.toString(tally.increments())));
+      }
+      if (tally.decrements() > old.decrements()) {
+        numbers.add(number(actor, true, Long.toString(tally.decrements())));
+      }
+    });
     return numbers;
   }
 

@@ -123,12 +123,11 @@ public final class Merges {
   static List<String> rows(Optional<MergeTable> table) {
     return table.stream()
         .flatMap(it -> it.rows().stream())
-        .map(
-            row ->
-                row.cells().stream()
-                    .map(Merges::text)
-                    .collect(joining(" ", "", " = " + row.value()))
-                    .strip())
+        .map(row ->
+            row.cells().stream()
+                .map(Merges::text)
+                .collect(joining(" ", "", " = " + row.value()))
+                .strip())
         .toList();
   }
 

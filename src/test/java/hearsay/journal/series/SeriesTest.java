@@ -28,19 +28,18 @@ class SeriesTest {
 
   private static List<String> figures(TimeSeries series) {
     return IntStream.range(0, series.size())
-        .mapToObj(
-            i ->
-                "%s %s %d %s %s %s %s %d %d"
-                    .formatted(
-                        series.nodes(),
-                        series.nodes().stream().map(node -> series.value(node, i)).toList(),
-                        series.states(i),
-                        series.messages(i, i),
-                        series.bytes(i, i),
-                        series.delivered(i, i),
-                        series.useful(i, i),
-                        series.cuts(i),
-                        series.positionAfter(i)))
+        .mapToObj(i ->
+            "%s %s %d %s %s %s %s %d %d"
+                .formatted(
+                    series.nodes(),
+                    series.nodes().stream().map(node -> series.value(node, i)).toList(),
+                    series.states(i),
+                    series.messages(i, i),
+                    series.bytes(i, i),
+                    series.delivered(i, i),
+                    series.useful(i, i),
+                    series.cuts(i),
+                    series.positionAfter(i)))
         .toList();
   }
 

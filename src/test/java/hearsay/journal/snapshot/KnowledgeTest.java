@@ -32,16 +32,15 @@ class KnowledgeTest {
     return String.join(
         " ",
         journal.read(0, Integer.MAX_VALUE).stream()
-            .flatMap(
-                entry ->
-                    (entry.event() instanceof JournalEvent.FrameSent sent
-                            ? Optional.of(
-                                journal
-                                    .snapshotAt(entry.position())
-                                    .knowledge()
-                                    .version(sent.link().from(), sent.message()))
-                            : Optional.<Optional<UpdateCounts>>empty())
-                        .stream())
+            .flatMap(entry ->
+                (entry.event() instanceof JournalEvent.FrameSent sent
+                        ? Optional.of(
+                            journal
+                                .snapshotAt(entry.position())
+                                .knowledge()
+                                .version(sent.link().from(), sent.message()))
+                        : Optional.<Optional<UpdateCounts>>empty())
+                    .stream())
             .map(KnowledgeTest::text)
             .toList());
   }

@@ -156,12 +156,11 @@ class RunEventsTest {
     assertThat(Labels.ofArrows(journal, EventLabels.VERSION))
         .as(story)
         .isNotEmpty()
-        .allSatisfy(
-            text -> {
-              var number = Integer.parseInt(text.split("\\D+", -1)[1]);
-              var carried = StoryOracle.list(oracle.messages.get(number - 1).version());
-              assertThat(certain(rule, parsed(text))).isEqualTo(certain(rule, carried));
-            });
+        .allSatisfy(text -> {
+          var number = Integer.parseInt(text.split("\\D+", -1)[1]);
+          var carried = StoryOracle.list(oracle.messages.get(number - 1).version());
+          assertThat(certain(rule, parsed(text))).isEqualTo(certain(rule, carried));
+        });
   }
 
   /// Moves the last text of each step to its first event, and leaves its other events without one.
@@ -226,25 +225,23 @@ class RunEventsTest {
     var events = Json.parse(out.toString().getBytes(UTF_8)).get("events").valueStream().toList();
 
     assertThat(events)
-        .map(
-            it ->
-                List.of(
-                    it.get("node").asString(),
-                    it.path("name").asString(""),
-                    it.get("lamport").asLong(),
-                    numbers(it.get("vector")),
-                    certain(rule, numbers(it.get("version")))))
+        .map(it ->
+            List.of(
+                it.get("node").asString(),
+                it.path("name").asString(""),
+                it.get("lamport").asLong(),
+                numbers(it.get("vector")),
+                certain(rule, numbers(it.get("version")))))
         .as(oracle.story())
         .isEqualTo(
             oracle.events.stream()
-                .map(
-                    it ->
-                        List.of(
-                            "n" + (it.node() + 1),
-                            it.name(),
-                            it.lamport(),
-                            it.vector(),
-                            certain(rule, it.version())))
+                .map(it ->
+                    List.of(
+                        "n" + (it.node() + 1),
+                        it.name(),
+                        it.lamport(),
+                        it.vector(),
+                        certain(rule, it.version())))
                 .toList());
     assertThat(
             perArrival(

@@ -169,16 +169,15 @@ class RumourTest {
     assertThat(rumour.receipts()).hasSize(nodes);
     rumour
         .receipts()
-        .forEach(
-            (node, heard) -> {
-              if (heard.from() == null) {
-                assertThat(node).isEqualTo(rumour.origin());
-              } else {
-                var sender = rumour.receipts().get(heard.from());
-                assertThat(heard.hop()).isEqualTo(sender.hop() + 1);
-                assertThat(heard.position()).isGreaterThan(sender.position());
-              }
-            });
+        .forEach((node, heard) -> {
+          if (heard.from() == null) {
+            assertThat(node).isEqualTo(rumour.origin());
+          } else {
+            var sender = rumour.receipts().get(heard.from());
+            assertThat(heard.hop()).isEqualTo(sender.hop() + 1);
+            assertThat(heard.position()).isGreaterThan(sender.position());
+          }
+        });
   }
 
   @Test

@@ -170,12 +170,11 @@ class AnomaliesTest {
             "premature", i -> !all.get(i).premature().isEmpty(),
             "vanished", i -> !all.get(i).lost().isEmpty(),
             "revived", i -> !all.get(i).returned().isEmpty())
-        .forEach(
-            (function, isAt) -> {
-              var holds = IntStream.range(0, NODES.size()).anyMatch(isAt);
-              assertThat(Expression.parse(function).holds(run)).as(function).isEqualTo(holds);
-              note(function, holds);
-            });
+        .forEach((function, isAt) -> {
+          var holds = IntStream.range(0, NODES.size()).anyMatch(isAt);
+          assertThat(Expression.parse(function).holds(run)).as(function).isEqualTo(holds);
+          note(function, holds);
+        });
     for (int node = 1; node <= NODES.size() && oracle.isCertain(); node++) {
       assertThat(Expression.parse("versions(n" + node + ")").evaluate(run))
           .isEqualTo(new Value.Vector(oracle.version(node)));
@@ -262,9 +261,8 @@ class AnomaliesTest {
         .forEach((name, times) -> lines.add(REPORT.get("delivery.repeated", name, times)));
     anomalies
         .premature()
-        .forEach(
-            (name, causes) ->
-                lines.add(REPORT.get("delivery.premature", name, String.join(", ", causes))));
+        .forEach((name, causes) ->
+            lines.add(REPORT.get("delivery.premature", name, String.join(", ", causes))));
     return lines;
   }
 

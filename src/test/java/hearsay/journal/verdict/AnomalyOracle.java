@@ -116,9 +116,8 @@ final class AnomalyOracle {
 
   List<Long> version(int node) {
     return Stream.of(1, 2, 3)
-        .map(
-            author ->
-                at(node).applied.stream().filter(it -> updates.get(it).node() == author).count())
+        .map(author ->
+            at(node).applied.stream().filter(it -> updates.get(it).node() == author).count())
         .toList();
   }
 

@@ -27,11 +27,10 @@ class ForkedTest {
     assertThat(story.verdict()).isEqualTo(before);
     assertThat(Explanation.of(story.snapshot()).missing())
         .as("moments of the other cluster mean nothing here")
-        .allSatisfy(
-            lack -> {
-              assertThat(lack.sinceNanos()).isNull();
-              assertThat(lack.lastReceivedNanos()).isNull();
-            });
+        .allSatisfy(lack -> {
+          assertThat(lack.sinceNanos()).isNull();
+          assertThat(lack.lastReceivedNanos()).isNull();
+        });
   }
 
   @ParameterizedTest

@@ -98,10 +98,9 @@ class HabitTest {
 
     assertThat(exercise.check(boxes("0 1///2 1")))
         .satisfies(it -> assertThat(it.headline()).isEqualTo(texts.get("wrong", "e")))
-        .satisfies(
-            it ->
-                assertThat(it.detail())
-                    .contains(texts.get("wrong.guess", texts.get("slip.send_not_counted", "s"))));
+        .satisfies(it ->
+            assertThat(it.detail())
+                .contains(texts.get("wrong.guess", texts.get("slip.send_not_counted", "s"))));
   }
 
   @Test

@@ -38,11 +38,10 @@ class ProblemTest {
   void otherDifficultiesChangeOnlyTheSize(Difficulty difficulty, int least, int most) {
     for (var topic : Topic.values()) {
       problems(topic, difficulty, 50)
-          .forEach(
-              problem -> {
-                assertThat(problem.steps()).hasSizeBetween(least, most);
-                assertIsAboutItsTopic(problem);
-              });
+          .forEach(problem -> {
+            assertThat(problem.steps()).hasSizeBetween(least, most);
+            assertIsAboutItsTopic(problem);
+          });
     }
   }
 

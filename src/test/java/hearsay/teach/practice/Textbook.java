@@ -205,11 +205,10 @@ final class Textbook {
 
   private boolean isReady(Node node, Sent message) {
     return IntStream.range(0, node.vector.length)
-        .allMatch(
-            k ->
-                k == message.sender
-                    ? message.vector[k] == node.vector[k] + 1
-                    : topic == Topic.FIFO || message.vector[k] <= node.vector[k]);
+        .allMatch(k ->
+            k == message.sender
+                ? message.vector[k] == node.vector[k] + 1
+                : topic == Topic.FIFO || message.vector[k] <= node.vector[k]);
   }
 
   private static Set<Item> items(Set<Write> writes, boolean doesRemoveWin) {
@@ -228,11 +227,9 @@ final class Textbook {
 
   private static Set<Item> latest(Set<Write> writes) {
     return writes.stream()
-        .filter(
-            add ->
-                add.isAdd
-                    && writes.stream()
-                        .noneMatch(it -> it.item.equals(add.item) && it.step > add.step))
+        .filter(add ->
+            add.isAdd
+                && writes.stream().noneMatch(it -> it.item.equals(add.item) && it.step > add.step))
         .map(add -> Item.parse(add.item).orElseThrow())
         .collect(Collectors.toSet());
   }

@@ -119,11 +119,10 @@ public final class Phone implements AutoCloseable {
   public void awaits(String script, String expected) {
     await()
         .atMost(LIMIT)
-        .untilAsserted(
-            () ->
-                assertThat(says(script))
-                    .as(() -> script + " on a page that says " + seen())
-                    .isEqualTo(expected));
+        .untilAsserted(() ->
+            assertThat(says(script))
+                .as(() -> script + " on a page that says " + seen())
+                .isEqualTo(expected));
   }
 
   /// Waits until the page with this title has run its scripts. It has its title before that.

@@ -59,20 +59,18 @@ class ChartOnScreenTest {
 
   /// What a chart says after one more pulse.
   private String spoken(Region chart) {
-    return onFx(
-        () -> {
-          model.pulse(System.nanoTime());
-          Node pane = chart.getChildrenUnmodifiable().getFirst();
-          return pane.getAccessibleText() == null ? "" : pane.getAccessibleText();
-        });
+    return onFx(() -> {
+      model.pulse(System.nanoTime());
+      Node pane = chart.getChildrenUnmodifiable().getFirst();
+      return pane.getAccessibleText() == null ? "" : pane.getAccessibleText();
+    });
   }
 
   private void count(String node) {
-    onFx(
-        () -> {
-          model.operations().operate(node, 1);
-          return true;
-        });
+    onFx(() -> {
+      model.operations().operate(node, 1);
+      return true;
+    });
   }
 
   @Test
@@ -82,10 +80,9 @@ class ChartOnScreenTest {
 
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                spoken(values)
-                    .equals(CHART.text("values.spoken", 3, 2, 2, CHART.text("states.count", 1))));
+        .until(() ->
+            spoken(values)
+                .equals(CHART.text("values.spoken", 3, 2, 2, CHART.text("states.count", 1))));
     await()
         .atMost(LIMIT)
         .until(() -> spoken(traffic).matches(CHART.pattern("traffic.now", ANY, ANY, ANY)));
@@ -99,10 +96,9 @@ class ChartOnScreenTest {
     count("n1");
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                spoken(values)
-                    .equals(CHART.text("values.spoken", 3, 1, 1, CHART.text("states.count", 1))));
+        .until(() ->
+            spoken(values)
+                .equals(CHART.text("values.spoken", 3, 1, 1, CHART.text("states.count", 1))));
 
     robot.clickOn(onFx(() -> values.localToScreen(62, 60)));
 
@@ -116,11 +112,10 @@ class ChartOnScreenTest {
 
   @Test
   void whatIsNotSeenIsNotDrawn() {
-    onFx(
-        () -> {
-          values.setVisible(false);
-          return true;
-        });
+    onFx(() -> {
+      values.setVisible(false);
+      return true;
+    });
     var before = spoken(values);
     count("n1");
     await()
@@ -128,22 +123,19 @@ class ChartOnScreenTest {
         .until(() -> spoken(traffic).matches(CHART.pattern("traffic.now", ANY, ANY, ANY)));
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                model.timeline().journal().latest().running().stream()
-                    .allMatch(node -> node.state().asCounter().value().intValue() == 1));
+        .until(() ->
+            model.timeline().journal().latest().running().stream()
+                .allMatch(node -> node.state().asCounter().value().intValue() == 1));
 
     assertThat(spoken(values)).isEqualTo(before);
-    onFx(
-        () -> {
-          values.setVisible(true);
-          return true;
-        });
+    onFx(() -> {
+      values.setVisible(true);
+      return true;
+    });
     await()
         .atMost(LIMIT)
-        .until(
-            () ->
-                spoken(values)
-                    .equals(CHART.text("values.spoken", 3, 1, 1, CHART.text("states.count", 1))));
+        .until(() ->
+            spoken(values)
+                .equals(CHART.text("values.spoken", 3, 1, 1, CHART.text("states.count", 1))));
   }
 }

@@ -18,13 +18,12 @@ class RatesTest {
   private static TimeSeries series(Story story, long stepMillis) {
     var entries =
         story.entries().stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.atNanos(),
-                        START_MILLIS + entry.position() * stepMillis,
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(),
+                    entry.atNanos(),
+                    START_MILLIS + entry.position() * stepMillis,
+                    entry.event()))
             .toList();
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
     var series = new TimeSeries();

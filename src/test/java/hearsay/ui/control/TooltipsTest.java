@@ -26,14 +26,13 @@ class TooltipsTest {
     lab.until(() -> !openTooltips().isEmpty());
 
     var open =
-        lab.onFx(
-            () -> {
-              var minus = lab.node("#minus-n2");
-              lab.node("#projector").fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_EXITED, 0, 0));
-              minus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_ENTERED, 0, 0));
-              minus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_MOVED, 0, 0));
-              return openTooltips();
-            });
+        lab.onFx(() -> {
+          var minus = lab.node("#minus-n2");
+          lab.node("#projector").fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_EXITED, 0, 0));
+          minus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_ENTERED, 0, 0));
+          minus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_MOVED, 0, 0));
+          return openTooltips();
+        });
 
     assertThat(open).isEmpty();
   }

@@ -74,21 +74,19 @@ class FaultsPaneTest {
 
   @Test
   void whatIsTypedIsPreviewedAndApplied(FxRobot robot) {
-    robot.interact(
-        () -> {
-          lab.selection().selectionProperty().set(new Selection.Direction(LINK));
-          field("#faultLoss").setText("20");
-          pulsed.pulse();
-        });
+    robot.interact(() -> {
+      lab.selection().selectionProperty().set(new Selection.Direction(LINK));
+      field("#faultLoss").setText("20");
+      pulsed.pulse();
+    });
 
     assertThat(((ToggleButton) pane.lookup("#scope-ONE_WAY")).isSelected()).isTrue();
     assertThat(((Label) pane.lookup("#faultsPreview")).getText())
         .contains(EVENT_TEXT.text("share.few", 5));
-    robot.interact(
-        () -> {
-          button("#faultsApply").fire();
-          pulsed.pulse();
-        });
+    robot.interact(() -> {
+      button("#faultsApply").fire();
+      pulsed.pulse();
+    });
 
     assertThat(lab.cluster().faults(LINK).loss()).isEqualTo(0.2);
     assertThat(((ListView<?>) pane.lookup("#faultyLinks")).getItems()).hasSize(1);
@@ -97,11 +95,10 @@ class FaultsPaneTest {
 
   @Test
   void aWrongNumberIsSaidBesideItsField(FxRobot robot) {
-    robot.interact(
-        () -> {
-          field("#faultLatency").setText("soon");
-          pulsed.pulse();
-        });
+    robot.interact(() -> {
+      field("#faultLatency").setText("soon");
+      pulsed.pulse();
+    });
 
     assertThat(pane.lookupAll(".error"))
         .filteredOn(node -> node.isVisible())
@@ -112,12 +109,11 @@ class FaultsPaneTest {
 
   @Test
   void whereTheRunCannotContinueAllIsDisabledAndItSaysWhy(FxRobot robot) {
-    robot.interact(
-        () -> {
-          lab.timeline().seek(2);
-          lab.gate().follow(new BlockedHistory());
-          pulsed.pulse();
-        });
+    robot.interact(() -> {
+      lab.timeline().seek(2);
+      lab.gate().follow(new BlockedHistory());
+      pulsed.pulse();
+    });
 
     assertThat(field("#faultLoss").isDisabled()).isTrue();
     assertThat(((Label) pane.lookup("#faultsObstacle")).getText()).contains(BlockedHistory.REASON);
@@ -130,14 +126,13 @@ class FaultsPaneTest {
 
   @Test
   void whenTheLanguageChangesAllItsWordsDo(FxRobot robot) {
-    robot.interact(
-        () -> {
-          lab.selection().selectionProperty().set(new Selection.Direction(LINK));
-          field("#faultLoss").setText("-1");
-          pulsed.pulse();
-          CurrentLanguage.set(Language.PSEUDO);
-          pulsed.pulse();
-        });
+    robot.interact(() -> {
+      lab.selection().selectionProperty().set(new Selection.Direction(LINK));
+      field("#faultLoss").setText("-1");
+      pulsed.pulse();
+      CurrentLanguage.set(Language.PSEUDO);
+      pulsed.pulse();
+    });
 
     assertThat(Untranslated.in(pane, "ms")).isEmpty();
   }

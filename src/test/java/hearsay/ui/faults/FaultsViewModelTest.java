@@ -304,11 +304,10 @@ class FaultsViewModelTest {
         .isEqualTo(FAULTS.text("frame.flying", "delta n1→n2"));
     assertThat(faults.linkProperty().get()).isEqualTo(LINK);
 
-    pulsed.until(
-        () -> {
-          faults.frame().duplicate();
-          return !lab.steps().listProperty().get().steps().isEmpty();
-        });
+    pulsed.until(() -> {
+      faults.frame().duplicate();
+      return !lab.steps().listProperty().get().steps().isEmpty();
+    });
     faults.frame().drop();
     pulsed.pulse();
 

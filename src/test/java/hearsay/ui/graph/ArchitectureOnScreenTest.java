@@ -74,12 +74,11 @@ class ArchitectureOnScreenTest {
 
   @AfterEach
   void close() {
-    onFx(
-        () -> {
-          clock.stop();
-          model.close();
-          return true;
-        });
+    onFx(() -> {
+      clock.stop();
+      model.close();
+      return true;
+    });
   }
 
   @Test
@@ -90,11 +89,10 @@ class ArchitectureOnScreenTest {
     untilServerSays(GRAPH.text("server.running"));
     untilServerSays(GRAPH.text("server.registered", "3"));
 
-    onFx(
-        () -> {
-          model.appearance().stageProperty().set(StageView.GRAPH);
-          return true;
-        });
+    onFx(() -> {
+      model.appearance().stageProperty().set(StageView.GRAPH);
+      return true;
+    });
     until(() -> !isShown("#discovery-server"));
   }
 
@@ -124,11 +122,10 @@ class ArchitectureOnScreenTest {
   @Test
   void serverIsReachedByArrowAndPressedByEnter() {
     showArchitecture();
-    onFx(
-        () -> {
-          robot.lookup("#plus-n1").query().requestFocus();
-          return true;
-        });
+    onFx(() -> {
+      robot.lookup("#plus-n1").query().requestFocus();
+      return true;
+    });
 
     robot.type(KeyCode.UP);
     until(() -> robot.lookup("#discovery-server").query().isFocused());
@@ -162,11 +159,10 @@ class ArchitectureOnScreenTest {
 
   @Test
   void crashedNodeSaysWhatItWillComeBackWithAndCanBeRestarted() {
-    onFx(
-        () -> {
-          model.nodes().crash("n2");
-          return true;
-        });
+    onFx(() -> {
+      model.nodes().crash("n2");
+      return true;
+    });
 
     untilText("#disk-n2", GRAPH.text("disk.none"));
     assertThat(isShown("#restart-n2")).isTrue();
@@ -174,11 +170,10 @@ class ArchitectureOnScreenTest {
   }
 
   private void showArchitecture() {
-    onFx(
-        () -> {
-          model.appearance().stageProperty().set(StageView.INSIDE);
-          return true;
-        });
+    onFx(() -> {
+      model.appearance().stageProperty().set(StageView.INSIDE);
+      return true;
+    });
     until(() -> isShown("#discovery-server"));
     WaitForAsyncUtils.waitForFxEvents();
   }
@@ -207,18 +202,16 @@ class ArchitectureOnScreenTest {
   }
 
   private void untilServerSays(String text) {
-    until(
-        () ->
-            labelOrNode("#discovery-server")
-                .filter(node -> node.getAccessibleText().contains(text))
-                .isPresent());
+    until(() ->
+        labelOrNode("#discovery-server")
+            .filter(node -> node.getAccessibleText().contains(text))
+            .isPresent());
   }
 
   private void untilText(String id, String text) {
-    until(
-        () ->
-            labelOrNode(id)
-                .filter(node -> node instanceof Labeled label && label.getText().equals(text))
-                .isPresent());
+    until(() ->
+        labelOrNode(id)
+            .filter(node -> node instanceof Labeled label && label.getText().equals(text))
+            .isPresent());
   }
 }

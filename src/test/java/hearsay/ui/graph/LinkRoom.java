@@ -47,12 +47,11 @@ public final class LinkRoom {
   public static boolean isAlone(Point at, LinkLine line, LinkFrame frame) {
     return frame.lines().stream()
         .filter(other -> !other.equals(line))
-        .allMatch(
-            other -> {
-              var mark = frame.marks().get(other.pair());
-              return other.route().distance(at) > APART
-                  && (mark == null || !mark.grown(APART).contains(at));
-            });
+        .allMatch(other -> {
+          var mark = frame.marks().get(other.pair());
+          return other.route().distance(at) > APART
+              && (mark == null || !mark.grown(APART).contains(at));
+        });
   }
 
   private static Route straight(Link pair, Map<String, Box> cards) {

@@ -21,9 +21,8 @@ class OpenedCardOnScreenTest {
   }
 
   private void untilDiskSays(String text) {
-    lab.until(
-        () ->
-            lab.isShown("#inside-n1") && lab.node("#inside-n1").getAccessibleText().contains(text));
+    lab.until(() ->
+        lab.isShown("#inside-n1") && lab.node("#inside-n1").getAccessibleText().contains(text));
   }
 
   @Test

@@ -40,14 +40,13 @@ class OpenedCardPlaybackTest {
   @BeforeEach
   void open() throws Exception {
     var session = Stories.record(Rule.VERSIONED, STORY);
-    onFx(
-        () -> {
-          model.sessions().show(session, "");
-          model.appearance().stageProperty().set(StageView.INSIDE);
-          graph.add(new GraphView(model));
-          LabTheme.apply(new Scene(graph.getFirst(), 1366, 600), model.appearance());
-          return values(1);
-        });
+    onFx(() -> {
+      model.sessions().show(session, "");
+      model.appearance().stageProperty().set(StageView.INSIDE);
+      graph.add(new GraphView(model));
+      LabTheme.apply(new Scene(graph.getFirst(), 1366, 600), model.appearance());
+      return values(1);
+    });
   }
 
   @AfterEach
@@ -67,11 +66,10 @@ class OpenedCardPlaybackTest {
     assertThat(onFx(graph.getFirst()::areCardsMoving)).isTrue();
 
     var afterJump =
-        onFx(
-            () -> {
-              model.timeline().finishStep();
-              return values(1);
-            });
+        onFx(() -> {
+          model.timeline().finishStep();
+          return values(1);
+        });
 
     assertThat(afterJump).containsExactly("2");
   }
@@ -81,21 +79,19 @@ class OpenedCardPlaybackTest {
     var _ = play(RESTART, 4);
 
     var whilePaused =
-        onFx(
-            () -> {
-              model.timeline().setStepPaused(true);
-              return values(40);
-            });
+        onFx(() -> {
+          model.timeline().setStepPaused(true);
+          return values(40);
+        });
 
     assertThat(whilePaused).containsExactly("0");
   }
 
   private List<String> play(int step, int frames) throws Exception {
-    return onFx(
-        () -> {
-          model.timeline().playStep(step);
-          return values(frames);
-        });
+    return onFx(() -> {
+      model.timeline().playStep(step);
+      return values(frames);
+    });
   }
 
   /// Returns the values that n1 shows in the next frames, without immediate repetitions.

@@ -104,11 +104,10 @@ class PastPictureTest {
     act(() -> model.operations().operate("n2", 1));
     until(model, () -> !shown.snapshot().flights().isEmpty());
     seen.add(see("dots in flight"));
-    act(
-        () ->
-            model
-                .links()
-                .cut(Set.of(new Link("n1", "n2"), new Link("n1", "n3"), new Link("n1", "n4"))));
+    act(() ->
+        model
+            .links()
+            .cut(Set.of(new Link("n1", "n2"), new Link("n1", "n3"), new Link("n1", "n4"))));
     seen.add(see("frames lost at the cut"));
     untilAge(300);
     seen.add(see("a partition, marks half faded"));
@@ -175,39 +174,35 @@ class PastPictureTest {
   private void open(Rule rule, DiscoveryChoice discovery) throws IOException {
     var settings = new ClusterSettings(5, rule, Topology.MESH, HOP_NANOS, 1);
     var cluster = Cluster.start(settings.withDiscovery(discovery));
-    onFx(
-        () -> {
-          model = new LabViewModel(cluster, LabSettings.DEFAULT);
-          model.appearance().levelProperty().set(DetailLevel.EXPLORE);
-          model
-              .appearance()
-              .stageProperty()
-              .set(discovery instanceof DiscoveryChoice.None ? StageView.GRAPH : StageView.INSIDE);
-          model.pulses().add(showing -> shown = showing);
-          graph = new GraphView(model);
-          // The look of pictures: + and − are not greyed in the past.
-          var root = new StackPane(graph);
-          root.getStyleClass().add("picture");
-          scene = new Scene(root, 900, 620);
-          for (var sheet : List.of("hearsay.css", "cards.css", "graph.css")) {
-            var url = getClass().getResource("/hearsay/assets/styles/" + sheet);
-            scene.getStylesheets().add(Objects.requireNonNull(url).toExternalForm());
-          }
-          // Bars that only count time are drawn once a second, by the pulse that comes first in it.
-          scene
-              .getStylesheets()
-              .add("data:text/css;base64,LnJvdW5kLWJhciB7IC1meC1vcGFjaXR5OiAwOyB9");
-          model.pulse(System.nanoTime());
-          return true;
-        });
+    onFx(() -> {
+      model = new LabViewModel(cluster, LabSettings.DEFAULT);
+      model.appearance().levelProperty().set(DetailLevel.EXPLORE);
+      model
+          .appearance()
+          .stageProperty()
+          .set(discovery instanceof DiscoveryChoice.None ? StageView.GRAPH : StageView.INSIDE);
+      model.pulses().add(showing -> shown = showing);
+      graph = new GraphView(model);
+      // The look of pictures: + and − are not greyed in the past.
+      var root = new StackPane(graph);
+      root.getStyleClass().add("picture");
+      scene = new Scene(root, 900, 620);
+      for (var sheet : List.of("hearsay.css", "cards.css", "graph.css")) {
+        var url = getClass().getResource("/hearsay/assets/styles/" + sheet);
+        scene.getStylesheets().add(Objects.requireNonNull(url).toExternalForm());
+      }
+      // Bars that only count time are drawn once a second, by the pulse that comes first in it.
+      scene.getStylesheets().add("data:text/css;base64,LnJvdW5kLWJhciB7IC1meC1vcGFjaXR5OiAwOyB9");
+      model.pulse(System.nanoTime());
+      return true;
+    });
   }
 
   private Seen see(String when) {
-    return onFx(
-        () -> {
-          model.pulse(System.nanoTime());
-          return new Seen(when, shown, pixels(scene.snapshot(null)));
-        });
+    return onFx(() -> {
+      model.pulse(System.nanoTime());
+      return new Seen(when, shown, pixels(scene.snapshot(null)));
+    });
   }
 
   private int[] picture(GraphView view, ShownMoment showing) {
@@ -238,11 +233,10 @@ class PastPictureTest {
   }
 
   private void act(Runnable deed) {
-    onFx(
-        () -> {
-          deed.run();
-          model.pulse(System.nanoTime());
-          return true;
-        });
+    onFx(() -> {
+      deed.run();
+      model.pulse(System.nanoTime());
+      return true;
+    });
   }
 }

@@ -13,11 +13,10 @@ public final class Stages {
   /// Half of the stage, beside or above the diagram.
   public static final List<Box> HALVES =
       WHOLE.stream()
-          .flatMap(
-              it ->
-                  Stream.of(
-                      new Box(0, 0, it.width() / 2, it.height()),
-                      new Box(0, 0, it.width(), it.height() / 2)))
+          .flatMap(it ->
+              Stream.of(
+                  new Box(0, 0, it.width() / 2, it.height()),
+                  new Box(0, 0, it.width(), it.height() / 2)))
           .toList();
 
   public static final List<Box> ALL = Stream.concat(WHOLE.stream(), HALVES.stream()).toList();

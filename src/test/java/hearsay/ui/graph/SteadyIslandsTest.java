@@ -294,28 +294,27 @@ class SteadyIslandsTest {
   }
 
   private static Picture show(GraphView graph, ShownMoment moment, Box stage) {
-    return onFx(
-        () -> {
-          graph.resize(stage.width(), stage.height());
-          graph.show(moment);
-          if (graph.areCardsMoving()) { // healed sides linger, and no time passes here
-            graph.show(jump(moment.snapshot()));
-          }
-          graph.applyCss();
-          graph.layout();
-          var cards = new HashMap<String, Box>();
-          for (var card : graph.lookupAll(".card")) {
-            var size = card.getLayoutBounds();
-            cards.put(
-                card.getId().substring("node-".length()),
-                new Box(card.getLayoutX(), card.getLayoutY(), size.getWidth(), size.getHeight()));
-          }
-          var islands =
-              graph.sides().islands().stream()
-                  .map(SidesPicture.Labelled::island)
-                  .sorted(Comparator.comparingDouble(it -> it.frame().x() + it.frame().y()))
-                  .toList();
-          return new Picture(moment.snapshot(), stage, islands, cards);
-        });
+    return onFx(() -> {
+      graph.resize(stage.width(), stage.height());
+      graph.show(moment);
+      if (graph.areCardsMoving()) { // healed sides linger, and no time passes here
+        graph.show(jump(moment.snapshot()));
+      }
+      graph.applyCss();
+      graph.layout();
+      var cards = new HashMap<String, Box>();
+      for (var card : graph.lookupAll(".card")) {
+        var size = card.getLayoutBounds();
+        cards.put(
+            card.getId().substring("node-".length()),
+            new Box(card.getLayoutX(), card.getLayoutY(), size.getWidth(), size.getHeight()));
+      }
+      var islands =
+          graph.sides().islands().stream()
+              .map(SidesPicture.Labelled::island)
+              .sorted(Comparator.comparingDouble(it -> it.frame().x() + it.frame().y()))
+              .toList();
+      return new Picture(moment.snapshot(), stage, islands, cards);
+    });
   }
 }

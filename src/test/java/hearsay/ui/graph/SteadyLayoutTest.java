@@ -67,23 +67,21 @@ class SteadyLayoutTest {
           var reopened = onFx(() -> graph(model, stage, isProjector));
           assertThat(boxes(reopened, moment, MESSAGES)).isEqualTo(shown);
           var cuts = onFx(() -> List.copyOf(reopened.links().marks().values()));
-          shown.forEach(
-              (id, box) -> {
-                var first = messages.get(id);
-                // Only a message that would touch the mark of a cut makes way.
-                if (first.grown(ARROWHEAD).overlapArea(cuts) == 0) {
-                  assertThat(box.center().distance(first.center())).isLessThan(1);
-                }
-                assertThat(box.overlapArea(cuts)).isZero();
-              });
+          shown.forEach((id, box) -> {
+            var first = messages.get(id);
+            // Only a message that would touch the mark of a cut makes way.
+            if (first.grown(ARROWHEAD).overlapArea(cuts) == 0) {
+              assertThat(box.center().distance(first.center())).isLessThan(1);
+            }
+            assertThat(box.overlapArea(cuts)).isZero();
+          });
         }
       }
     } finally {
-      onFx(
-          () -> {
-            model.close();
-            return model;
-          });
+      onFx(() -> {
+        model.close();
+        return model;
+      });
     }
   }
 
@@ -100,19 +98,18 @@ class SteadyLayoutTest {
 
   /// Shows a moment, and returns the bounds of the selected controls by their IDs.
   private static Map<String, Box> boxes(GraphView graph, ClusterSnapshot moment, String selector) {
-    return onFx(
-        () -> {
-          graph.show(new ShownMoment(moment, moment, List.of(), false, true, moment.atNanos(), 0));
-          graph.applyCss();
-          graph.layout();
-          var boxes = new TreeMap<String, Box>();
-          for (var node : graph.lookupAll(selector)) {
-            var size = node.getLayoutBounds();
-            boxes.put(
-                node.getId(),
-                new Box(node.getLayoutX(), node.getLayoutY(), size.getWidth(), size.getHeight()));
-          }
-          return boxes;
-        });
+    return onFx(() -> {
+      graph.show(new ShownMoment(moment, moment, List.of(), false, true, moment.atNanos(), 0));
+      graph.applyCss();
+      graph.layout();
+      var boxes = new TreeMap<String, Box>();
+      for (var node : graph.lookupAll(selector)) {
+        var size = node.getLayoutBounds();
+        boxes.put(
+            node.getId(),
+            new Box(node.getLayoutX(), node.getLayoutY(), size.getWidth(), size.getHeight()));
+      }
+      return boxes;
+    });
   }
 }

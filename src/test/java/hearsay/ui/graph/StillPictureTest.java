@@ -69,27 +69,25 @@ class StillPictureTest {
     var cluster = update(Rule.PN);
     var pulses = new AtomicInteger();
     await()
-        .until(
-            () ->
-                cluster.journal().latest().isAgreed()
-                    && cluster.journal().latest().operations().value().signum() > 0);
+        .until(() ->
+            cluster.journal().latest().isAgreed()
+                && cluster.journal().latest().operations().value().signum() > 0);
     cluster.time().pause();
     var pictures = new HashSet<Integer>();
 
-    onFx(
-        () -> {
-          long start = System.nanoTime();
-          model.pulse(start);
-          model.pulses().addStill(_ -> pulses.incrementAndGet());
-          for (var i = 1; i <= FRAMES; i++) {
-            model.frame(start + i * FRAME_NANOS);
-            var moved = pixels();
-            model.pulse(start + i * FRAME_NANOS);
-            changed += Arrays.equals(moved, pixels()) ? 0 : 1;
-            pictures.add(Arrays.hashCode(moved));
-          }
-          return true;
-        });
+    onFx(() -> {
+      long start = System.nanoTime();
+      model.pulse(start);
+      model.pulses().addStill(_ -> pulses.incrementAndGet());
+      for (var i = 1; i <= FRAMES; i++) {
+        model.frame(start + i * FRAME_NANOS);
+        var moved = pixels();
+        model.pulse(start + i * FRAME_NANOS);
+        changed += Arrays.equals(moved, pixels()) ? 0 : 1;
+        pictures.add(Arrays.hashCode(moved));
+      }
+      return true;
+    });
 
     assertThat(changed).as("frames that differ").isZero();
     assertThat(pictures).as("the arrival's light fades").hasSizeGreaterThan(1);
@@ -99,18 +97,17 @@ class StillPictureTest {
   /// Shows a new cluster, and increments its first node.
   private Cluster update(Rule rule) throws IOException {
     var cluster = Cluster.start(new ClusterSettings(3, rule, Topology.MESH, HOP_NANOS, 1));
-    onFx(
-        () -> {
-          model = new LabViewModel(cluster, LabSettings.DEFAULT);
-          scene = new Scene(new GraphView(model), WIDTH, HEIGHT);
-          for (var sheet : new String[] {"hearsay.css", "cards.css", "graph.css"}) {
-            var url = getClass().getResource("/hearsay/assets/styles/" + sheet);
-            scene.getStylesheets().add(Objects.requireNonNull(url).toExternalForm());
-          }
-          model.pulse(System.nanoTime());
-          model.operations().operate("n1", 1);
-          return true;
-        });
+    onFx(() -> {
+      model = new LabViewModel(cluster, LabSettings.DEFAULT);
+      scene = new Scene(new GraphView(model), WIDTH, HEIGHT);
+      for (var sheet : new String[] {"hearsay.css", "cards.css", "graph.css"}) {
+        var url = getClass().getResource("/hearsay/assets/styles/" + sheet);
+        scene.getStylesheets().add(Objects.requireNonNull(url).toExternalForm());
+      }
+      model.pulse(System.nanoTime());
+      model.operations().operate("n1", 1);
+      return true;
+    });
     return cluster;
   }
 

@@ -60,14 +60,13 @@ class BesideSectionTest {
 
   private static List<String> told(ClusterSnapshot here, ClusterSnapshot there) {
     return TwinSection.of(here, there, "Now", "At 0:42").rows().stream()
-        .map(
-            row ->
-                switch (row) {
-                  case Row.Text words -> words.text();
-                  case Row.Cells cells ->
-                      cells.cells().stream().map(Cell::text).collect(Collectors.joining("|"));
-                  case Row.Field _, Row.Bytes _ -> "";
-                })
+        .map(row ->
+            switch (row) {
+              case Row.Text words -> words.text();
+              case Row.Cells cells ->
+                  cells.cells().stream().map(Cell::text).collect(Collectors.joining("|"));
+              case Row.Field _, Row.Bytes _ -> "";
+            })
         .toList();
   }
 }

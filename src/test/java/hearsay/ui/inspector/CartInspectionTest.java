@@ -81,9 +81,8 @@ class CartInspectionTest {
 
     assertThat(rows(node(journal, "n2", ""), CART.get("cart")))
         .contains(row("items", items(MILK)), row("lost", items(EGGS)))
-        .anyMatch(
-            row ->
-                row.startsWith(row("clock", "−0:")) && row.endsWith(CartText.clockName(-60_000)));
+        .anyMatch(row ->
+            row.startsWith(row("clock", "−0:")) && row.endsWith(CartText.clockName(-60_000)));
     assertThat(rows(SummaryInspection.of(at(journal, journal.end())), TEXTS.get("make")))
         .contains(
             row("summary.expected", items(MILK, EGGS)),

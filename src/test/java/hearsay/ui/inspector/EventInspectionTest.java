@@ -47,11 +47,8 @@ class EventInspectionTest {
     assertThat(components).map(EventFields::name).doesNotContain("").hasSizeGreaterThan(50);
     assertThat(components)
         .map(RecordComponent::getType)
-        .filteredOn(
-            type ->
-                type == PeerState.class
-                    || type == Reception.class
-                    || type == DiscoveryRequest.class)
+        .filteredOn(type ->
+            type == PeerState.class || type == Reception.class || type == DiscoveryRequest.class)
         .flatMap(type -> List.of(type.getEnumConstants()))
         .map(constant -> EventFields.constantName((Enum<?>) constant))
         .doesNotContain("")

@@ -179,13 +179,9 @@ public final class InspectedStory {
     return Journal.recorded(
         ClusterSnapshot.EMPTY,
         journal.read(0, Integer.MAX_VALUE).stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.atNanos(),
-                        entry.atNanos() / 1_000_000,
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(), entry.atNanos(), entry.atNanos() / 1_000_000, entry.event()))
             .toList());
   }
 

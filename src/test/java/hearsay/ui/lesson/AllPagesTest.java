@@ -61,11 +61,10 @@ class AllPagesTest {
   @AfterEach
   void close() {
     speak(Locale.ENGLISH);
-    onFx(
-        () -> {
-          window.close();
-          return true;
-        });
+    onFx(() -> {
+      window.close();
+      return true;
+    });
     OnFx.close(window.viewModel());
   }
 
@@ -74,21 +73,19 @@ class AllPagesTest {
   @CsvSource({"800, 600, false", "1000, 625, true"})
   void showsAllItsWordsAndKeepsItsButtonsInTheWindow(int width, int height, boolean isProjector) {
     var lessons = window.viewModel().lessons();
-    onFx(
-        () -> {
-          window.viewModel().appearance().projectorProperty().set(isProjector);
-          window.stage().setX(0);
-          window.stage().setY(0);
-          window.stage().setWidth(width);
-          window.stage().setHeight(height);
-          lessons.choose();
-          return true;
-        });
-    until(
-        () ->
-            window.stage().getScene().getHeight() == height
-                && lessons.viewProperty().get() instanceof View.Choice(var all)
-                && !all.isEmpty());
+    onFx(() -> {
+      window.viewModel().appearance().projectorProperty().set(isProjector);
+      window.stage().setX(0);
+      window.stage().setY(0);
+      window.stage().setWidth(width);
+      window.stage().setHeight(height);
+      lessons.choose();
+      return true;
+    });
+    until(() ->
+        window.stage().getScene().getHeight() == height
+            && lessons.viewProperty().get() instanceof View.Choice(var all)
+            && !all.isEmpty());
     var choice = (View.Choice) lessons.viewProperty().get();
 
     for (var language : Language.ALL) {
@@ -100,26 +97,24 @@ class AllPagesTest {
   }
 
   private static void speak(Locale language) {
-    onFx(
-        () -> {
-          CurrentLanguage.set(language);
-          return true;
-        });
+    onFx(() -> {
+      CurrentLanguage.set(language);
+      return true;
+    });
   }
 
   private List<String> problems(Lesson lesson) {
     var pane = (LessonPane) window.stage().getScene().lookup("#lessonPane");
     var problems = new ArrayList<String>();
     views(lesson)
-        .forEach(
-            view -> {
-              pane.show(view);
-              pane.getScene().getRoot().applyCss();
-              pane.getScene().getRoot().layout();
-              var page = view.progress().shownPage() + 1 + " " + view.progress().phase() + ": ";
-              cut(pane).forEach(words -> problems.add(page + words));
-              outside(pane).forEach(id -> problems.add(page + id + " is outside"));
-            });
+        .forEach(view -> {
+          pane.show(view);
+          pane.getScene().getRoot().applyCss();
+          pane.getScene().getRoot().layout();
+          var page = view.progress().shownPage() + 1 + " " + view.progress().phase() + ": ";
+          cut(pane).forEach(words -> problems.add(page + words));
+          outside(pane).forEach(id -> problems.add(page + id + " is outside"));
+        });
     return problems;
   }
 
@@ -128,24 +123,18 @@ class AllPagesTest {
     var pages =
         IntStream.range(0, count)
             .boxed()
-            .flatMap(
-                page ->
-                    switch (lesson.pages().get(page).task()) {
-                      case Task.Read _ -> Stream.of(view(lesson, page, Phase.READY, visit(0)));
-                      case Task.Turn turn ->
-                          Stream.of(view(lesson, page, Phase.TURN, visit(turn.hints().size())));
-                      case Task.Question question ->
-                          Stream.concat(
-                              Stream.of(view(lesson, page, Phase.ASKING, visit(0))),
-                              question.options().stream()
-                                  .map(
-                                      option ->
-                                          view(
-                                              lesson,
-                                              page,
-                                              Phase.REVEALED,
-                                              said(question, option))));
-                    });
+            .flatMap(page ->
+                switch (lesson.pages().get(page).task()) {
+                  case Task.Read _ -> Stream.of(view(lesson, page, Phase.READY, visit(0)));
+                  case Task.Turn turn ->
+                      Stream.of(view(lesson, page, Phase.TURN, visit(turn.hints().size())));
+                  case Task.Question question ->
+                      Stream.concat(
+                          Stream.of(view(lesson, page, Phase.ASKING, visit(0))),
+                          question.options().stream()
+                              .map(option ->
+                                  view(lesson, page, Phase.REVEALED, said(question, option))));
+                });
     return Stream.concat(pages, Stream.of(view(lesson, count, Phase.FINISHED, visit(0))));
   }
 
@@ -172,11 +161,10 @@ class AllPagesTest {
     var edges = bounds(pane);
     return pane.lookupAll(".text").stream()
         .filter(text -> text.getParent() instanceof Labeled labeled && labeled.isVisible())
-        .filter(
-            text ->
-                !((Text) text).getText().equals(((Labeled) text.getParent()).getText())
-                    || bounds(text).getMinX() < edges.getMinX()
-                    || bounds(text).getMaxX() > edges.getMaxX())
+        .filter(text ->
+            !((Text) text).getText().equals(((Labeled) text.getParent()).getText())
+                || bounds(text).getMinX() < edges.getMinX()
+                || bounds(text).getMaxX() > edges.getMaxX())
         .map(text -> ((Labeled) text.getParent()).getText())
         .toList();
   }

@@ -32,10 +32,9 @@ class LessonFooterTest {
   @BeforeEach
   void openPane() {
     lab.run(() -> lab.viewModel().lessons().choose());
-    lab.until(
-        () ->
-            lab.viewModel().lessons().viewProperty().get() instanceof View.Choice(var all)
-                && !all.isEmpty());
+    lab.until(() ->
+        lab.viewModel().lessons().viewProperty().get() instanceof View.Choice(var all)
+            && !all.isEmpty());
   }
 
   @Test
@@ -87,13 +86,12 @@ class LessonFooterTest {
   }
 
   private Bounds bounds(String selector) {
-    return lab.onFx(
-        () -> {
-          var root = lab.stage().getScene().getRoot();
-          root.applyCss();
-          root.layout();
-          var node = root.lookup(selector);
-          return node.localToScene(node.getLayoutBounds());
-        });
+    return lab.onFx(() -> {
+      var root = lab.stage().getScene().getRoot();
+      root.applyCss();
+      root.layout();
+      var node = root.lookup(selector);
+      return node.localToScene(node.getLayoutBounds());
+    });
   }
 }

@@ -62,11 +62,10 @@ class LessonLayoutTest {
     play(LessonFile.read(text, "a.yaml", 1));
     assertThat(stage.get()).isEqualTo(StageView.DIAGRAM);
 
-    onFx(
-        () -> {
-          model.lessons().next();
-          return true;
-        });
+    onFx(() -> {
+      model.lessons().next();
+      return true;
+    });
     until(model, () -> stage.get() == StageView.GRAPH);
   }
 
@@ -78,11 +77,10 @@ class LessonLayoutTest {
     play("corner");
     assertThat(stage.get()).isEqualTo(StageView.GRAPH);
 
-    onFx(
-        () -> {
-          model.lessons().close();
-          return true;
-        });
+    onFx(() -> {
+      model.lessons().close();
+      return true;
+    });
     assertThat(stage.get()).isEqualTo(StageView.DIAGRAM);
   }
 
@@ -92,14 +90,13 @@ class LessonLayoutTest {
     var text =
         "{format: 1, id: a, title: A, minutes: 1, idea: A, show: entries, steps: [{say: A}]}";
     play(LessonFile.read(text, "a.yaml", 1));
-    until(
-        () -> {
-          model.pulse(System.nanoTime());
-          return figures.lookupAll(".entries-totals").stream()
-                  .filter(cell -> ((Label) cell).getText().equals("0 −3"))
-                  .count()
-              == 2;
-        });
+    until(() -> {
+      model.pulse(System.nanoTime());
+      return figures.lookupAll(".entries-totals").stream()
+              .filter(cell -> ((Label) cell).getText().equals("0 −3"))
+              .count()
+          == 2;
+    });
 
     play("corner");
     assertThat(figures.getBottom()).isNull();
@@ -111,11 +108,10 @@ class LessonLayoutTest {
 
   private void play(LessonFile.Result file) {
     var lesson = file.lesson().orElseThrow();
-    onFx(
-        () -> {
-          model.lessons().play(lesson, null, 1);
-          return true;
-        });
+    onFx(() -> {
+      model.lessons().play(lesson, null, 1);
+      return true;
+    });
     until(model, () -> !model.isBusy());
   }
 }

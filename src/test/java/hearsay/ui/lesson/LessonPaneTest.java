@@ -36,12 +36,11 @@ class LessonPaneTest {
 
   @BeforeEach
   void openLesson() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(1366);
-          lab.stage().setHeight(768);
-          student.lessons().start(ReleasedLessons.of("partition-and-heal"));
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(1366);
+      lab.stage().setHeight(768);
+      student.lessons().start(ReleasedLessons.of("partition-and-heal"));
+    });
     student.until(now -> now.phase() == Phase.TURN);
   }
 
@@ -119,13 +118,12 @@ class LessonPaneTest {
   }
 
   private Bounds bounds(String selector) {
-    return lab.onFx(
-        () -> {
-          var root = lab.stage().getScene().getRoot();
-          root.applyCss();
-          root.layout();
-          var node = root.lookup(selector);
-          return node.localToScene(node.getLayoutBounds());
-        });
+    return lab.onFx(() -> {
+      var root = lab.stage().getScene().getRoot();
+      root.applyCss();
+      root.layout();
+      var node = root.lookup(selector);
+      return node.localToScene(node.getLayoutBounds());
+    });
   }
 }

@@ -34,13 +34,12 @@ class ReviewOnScreenTest {
 
     student.until(now -> now.phase() == Phase.ASKING);
     assertThat(student.playing().progress().shownPage()).isEqualTo(3);
-    lab.until(
-        () -> {
-          var view = bounds(".lesson-middle");
-          return bounds(".lesson-earlier").getMinY() < view.getMinY()
-              && view.contains(bounds(".lesson-body > .lesson-say"))
-              && view.contains(bounds(".answer-number"));
-        });
+    lab.until(() -> {
+      var view = bounds(".lesson-middle");
+      return bounds(".lesson-earlier").getMinY() < view.getMinY()
+          && view.contains(bounds(".lesson-body > .lesson-say"))
+          && view.contains(bounds(".answer-number"));
+    });
     student.answer(WRONG);
     student.turnPage();
 

@@ -38,21 +38,19 @@ record Student(LabOnScreen lab) {
     lab.run(lessons()::choose);
     press("#studyMore");
     lab.until(() -> find("#lesson-corner") != null);
-    lab.run(
-        () -> {
-          pages.watch("list", find("#lesson-corner"));
-          var list = ((BorderPane) find("#lessonPane")).getCenter();
-          ((BorderPane) list.getParent())
-              .centerProperty()
-              .map(it -> it.equals(list) ? null : (ScrollPane) it.lookup(".lesson-middle"))
-              .flatMap(ScrollPane::contentProperty)
-              .subscribe(
-                  page -> {
-                    if (page != null) {
-                      pages.watch(describe(lessons().viewProperty().get()), page);
-                    }
-                  });
-        });
+    lab.run(() -> {
+      pages.watch("list", find("#lesson-corner"));
+      var list = ((BorderPane) find("#lessonPane")).getCenter();
+      ((BorderPane) list.getParent())
+          .centerProperty()
+          .map(it -> it.equals(list) ? null : (ScrollPane) it.lookup(".lesson-middle"))
+          .flatMap(ScrollPane::contentProperty)
+          .subscribe(page -> {
+            if (page != null) {
+              pages.watch(describe(lessons().viewProperty().get()), page);
+            }
+          });
+    });
     return pages;
   }
 
@@ -72,10 +70,9 @@ record Student(LabOnScreen lab) {
   }
 
   void until(Predicate<Progress> condition) {
-    lab.until(
-        () ->
-            lessons().viewProperty().get() instanceof View.Playing(_, var progress)
-                && condition.test(progress));
+    lab.until(() ->
+        lessons().viewProperty().get() instanceof View.Playing(_, var progress)
+            && condition.test(progress));
   }
 
   /// Presses a button once it is shown and enabled.
@@ -97,11 +94,10 @@ record Student(LabOnScreen lab) {
   /// Presses *Next* until the page turns. The button is ignored briefly after an answer appears.
   void turnPage() {
     int page = playing().progress().shownPage();
-    lab.until(
-        () ->
-            tryPress("#lessonNext")
-                && lessons().viewProperty().get() instanceof View.Playing(_, var now)
-                && now.shownPage() > page);
+    lab.until(() ->
+        tryPress("#lessonNext")
+            && lessons().viewProperty().get() instanceof View.Playing(_, var now)
+            && now.shownPage() > page);
   }
 
   /// Enters an answer in the open question's form, submits it and waits for the outcome.
@@ -131,11 +127,10 @@ record Student(LabOnScreen lab) {
     if (answer instanceof Value.Cart(var items) && !items.isEmpty()) {
       items.forEach(item -> toggle(button -> button.getText().equals(CartNames.item(item))));
     } else {
-      toggle(
-          button ->
-              button.getUserData() == null
-                  ? button.getText().equals(answer.label())
-                  : button.getUserData().equals(answer));
+      toggle(button ->
+          button.getUserData() == null
+              ? button.getText().equals(answer.label())
+              : button.getUserData().equals(answer));
     }
   }
 

@@ -35,12 +35,11 @@ class StudyOnScreenTest {
     lab.until(() -> lab.isShown("#sceneNext"));
     assertThat(List.of("#rule", "#partition", "#stepNext")).noneMatch(lab::isShown);
 
-    lab.until(
-        () -> {
-          student.tryPress("#choice-A");
-          student.tryPress("#sceneNext");
-          return student.tryPress("#sceneContinue");
-        });
+    lab.until(() -> {
+      student.tryPress("#choice-A");
+      student.tryPress("#sceneNext");
+      return student.tryPress("#sceneContinue");
+    });
     student.until(now -> now.shownPage() == 0);
     var first = student.playing().lesson();
     assertThat(first.id()).isEqualTo(topic.lesson());
@@ -151,14 +150,13 @@ class StudyOnScreenTest {
 
     for (int problem = 0; problem < 2; problem++) {
       lab.until(() -> lab.isShown("#practice-scene") && !lab.isShown("#practice-continue"));
-      lab.run(
-          () -> {
-            var boxes = practice.attemptProperty().get().boxes();
-            var answers = boxes.exercise().boxes();
-            for (int box = 0; box < answers.size(); box++) {
-              boxes.textProperty(box).set(answers.get(box).answer().text());
-            }
-          });
+      lab.run(() -> {
+        var boxes = practice.attemptProperty().get().boxes();
+        var answers = boxes.exercise().boxes();
+        for (int box = 0; box < answers.size(); box++) {
+          boxes.textProperty(box).set(answers.get(box).answer().text());
+        }
+      });
       student.press("#practice-check");
       var standing = lab.onFx(() -> student.lessons().study().describe(topic));
       assertThat(lab.text("#practiceDetail")).isEqualTo(standing);

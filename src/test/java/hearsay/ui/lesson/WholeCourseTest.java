@@ -62,11 +62,10 @@ class WholeCourseTest {
   void everyCorrectAnswerIsAcceptedAndClosedPagesAreCollected() throws Exception {
     var models = new HashMap<String, Future<RunReport>>();
     Course.LESSONS.forEach(id -> models.put(id, grader.submit(() -> model(id))));
-    lab.run(
-        () -> {
-          student.lessons().useSeed(SEED);
-          lab.viewModel().appearance().reducedMotionProperty().set(true);
-        });
+    lab.run(() -> {
+      student.lessons().useSeed(SEED);
+      lab.viewModel().appearance().reducedMotionProperty().set(true);
+    });
     var pages = student.openList();
 
     var scores = new HashMap<String, String>();
@@ -93,10 +92,9 @@ class WholeCourseTest {
 
   /// Plays a lesson up to its summary, and returns the score that it must have earned.
   private String take(String id, RunReport model) {
-    lab.until(
-        () ->
-            student.lessons().viewProperty().get() instanceof View.Playing(var lesson, _)
-                && lesson.id().equals(id));
+    lab.until(() ->
+        student.lessons().viewProperty().get() instanceof View.Playing(var lesson, _)
+            && lesson.id().equals(id));
     lab.run(() -> lab.viewModel().pace().setHopNanos(HOP_NANOS));
     var answers = model.questions().iterator();
     int tasks = 0;
@@ -136,13 +134,12 @@ class WholeCourseTest {
 
   /// A topic's lesson that has been passed has a tick instead of its score.
   private String listed(String id) {
-    return lab.onFx(
-        () -> {
-          var entry = student.find(Student.entry(id));
-          var best = student.lessons().study().work().bestScore(id).orElseThrow();
-          return entry.getStyleClass().contains("done")
-              ? ScoreText.points(best.total(), best.total())
-              : entry.getAccessibleText();
-        });
+    return lab.onFx(() -> {
+      var entry = student.find(Student.entry(id));
+      var best = student.lessons().study().work().bestScore(id).orElseThrow();
+      return entry.getStyleClass().contains("done")
+          ? ScoreText.points(best.total(), best.total())
+          : entry.getAccessibleText();
+    });
   }
 }

@@ -29,10 +29,9 @@ class ClockLessonStartTest {
       var lessons = lab.model().lessons();
 
       lessons.start(ReleasedLessons.of(id));
-      lab.until(
-          () ->
-              lessons.viewProperty().get() instanceof View.Playing(_, var progress)
-                  && progress.phase() == Phase.READY);
+      lab.until(() ->
+          lessons.viewProperty().get() instanceof View.Playing(_, var progress)
+              && progress.phase() == Phase.READY);
 
       assertThat(lab.model().timeline().journal().read(0, Integer.MAX_VALUE))
           .extracting(entry -> entry.event())

@@ -57,16 +57,15 @@ class ContinuedLessonsTest {
     await()
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(2))
-        .until(
-            () -> {
-              if (player.progress().phase() == Phase.ASKING) {
-                player.skip();
-              }
-              player.solve();
-              player.next();
-              player.pulse(System.nanoTime());
-              return player.progress().shownPage() == page && player.progress().phase() == phase;
-            });
+        .until(() -> {
+          if (player.progress().phase() == Phase.ASKING) {
+            player.skip();
+          }
+          player.solve();
+          player.next();
+          player.pulse(System.nanoTime());
+          return player.progress().shownPage() == page && player.progress().phase() == phase;
+        });
     return player.progress();
   }
 }

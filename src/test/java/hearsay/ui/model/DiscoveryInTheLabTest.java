@@ -106,10 +106,9 @@ class DiscoveryInTheLabTest {
     var elsewhere = URI.create("http://[::ffff:127.0.0.1]:9");
     lab = new PulsedLab(settings(new DiscoveryChoice.External(elsewhere)));
 
-    lab.until(
-        () ->
-            lab.model().notices().shown().stream()
-                .anyMatch(notice -> notice.isInfo() && notice.text().contains("--host")));
+    lab.until(() ->
+        lab.model().notices().shown().stream()
+            .anyMatch(notice -> notice.isInfo() && notice.text().contains("--host")));
   }
 
   private Optional<DiscoverySnapshot> discovery() {

@@ -567,12 +567,11 @@ class KeptAnswersTest {
   private void present() {
     played
         .lab()
-        .until(
-            () -> {
-              played.lab().sleep(Lessons.REVEAL_HOLD_NANOS);
-              model.steps().next();
-              return played.phase() == Phase.FINISHED;
-            });
+        .until(() -> {
+          played.lab().sleep(Lessons.REVEAL_HOLD_NANOS);
+          model.steps().next();
+          return played.phase() == Phase.FINISHED;
+        });
   }
 
   @Test

@@ -22,12 +22,11 @@ class KioskTest {
       var kiosk = lab.model().startKiosk();
       assertThat(level.get()).as("where a touch cuts").isEqualTo(DetailLevel.LECTURE);
       var said = new LinkedHashSet<String>();
-      lab.until(
-          () -> {
-            lab.sleep(SECOND_NANOS);
-            said.add(lab.caption().text());
-            return said.contains(TEXTS.get("kiosk.touch"));
-          });
+      lab.until(() -> {
+        lab.sleep(SECOND_NANOS);
+        said.add(lab.caption().text());
+        return said.contains(TEXTS.get("kiosk.touch"));
+      });
 
       assertThat(said)
           .containsSubsequence(
@@ -37,9 +36,8 @@ class KioskTest {
       assertThat(lab.value("n1")).isEqualTo(4);
 
       kiosk.onInput();
-      lab.until(
-          () ->
-              lab.value("n1") == 0 && lab.caption().text().startsWith(LAB.text("kiosk.greeting")));
+      lab.until(() ->
+          lab.value("n1") == 0 && lab.caption().text().startsWith(LAB.text("kiosk.greeting")));
       lab.model().operations().operate("n2", 1);
       lab.until(() -> lab.value("n1") == 1);
       kiosk.onInput();

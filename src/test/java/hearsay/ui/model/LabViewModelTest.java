@@ -173,12 +173,11 @@ class LabViewModelTest {
     confirmation.confirm();
 
     var verdict = viewModel.verdict().verdictProperty();
-    lab.until(
-        () ->
-            verdict
-                .get()
-                .text()
-                .equals(LAB.text("verdict.removed", LAB.text("verdict.lost.of", "+1", "n3"))));
+    lab.until(() ->
+        verdict
+            .get()
+            .text()
+            .equals(LAB.text("verdict.removed", LAB.text("verdict.lost.of", "+1", "n3"))));
   }
 
   @Test

@@ -57,11 +57,10 @@ public final class LessonDriver implements AutoCloseable {
   }
 
   public void until(Callable<Boolean> condition) {
-    lab.until(
-        () -> {
-          lab.sleep(HOP_NANOS);
-          return condition.call();
-        });
+    lab.until(() -> {
+      lab.sleep(HOP_NANOS);
+      return condition.call();
+    });
   }
 
   public void until(Phase phase) {

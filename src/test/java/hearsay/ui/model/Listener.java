@@ -69,13 +69,12 @@ final class Listener {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(10))
-        .until(
-            () -> {
-              stage.work();
-              player.pulse(System.nanoTime());
-              var phase = player.progress().phase();
-              return !phase.isWaiting() && !(phase == Phase.TURN && isSolved());
-            });
+        .until(() -> {
+          stage.work();
+          player.pulse(System.nanoTime());
+          var phase = player.progress().phase();
+          return !phase.isWaiting() && !(phase == Phase.TURN && isSolved());
+        });
     hearNews();
   }
 

@@ -65,14 +65,13 @@ class MemoryTest {
 
     lab.model().captionActions().run(new Caption.Restart("n2"));
 
-    lab.until(
-        () ->
-            lab.model()
-                .verdict()
-                .verdictProperty()
-                .get()
-                .detail()
-                .equals(LAB.text("back.log", "n2", 1)));
+    lab.until(() ->
+        lab.model()
+            .verdict()
+            .verdictProperty()
+            .get()
+            .detail()
+            .equals(LAB.text("back.log", "n2", 1)));
     assertThat(lab.value("n2")).isEqualTo(1);
   }
 
@@ -97,14 +96,13 @@ class MemoryTest {
 
     lab.model().nodes().crash("n2");
     lab.model().nodes().restart("n2");
-    lab.until(
-        () ->
-            lab.model()
-                .verdict()
-                .verdictProperty()
-                .get()
-                .detail()
-                .equals(LAB.text("back.amnesia", "n2")));
+    lab.until(() ->
+        lab.model()
+            .verdict()
+            .verdictProperty()
+            .get()
+            .detail()
+            .equals(LAB.text("back.amnesia", "n2")));
 
     lab.model().amnesia().toggle();
     lab.until(() -> !lab.model().amnesia().onProperty().get());

@@ -66,11 +66,10 @@ class OpenLectureTest {
       assertThat(model.lessons().viewProperty().get()).isInstanceOf(Lessons.View.Closed.class);
       assertThat(model.modes().get()).isEqualTo(new WindowMode.Presenting());
       assertThat(model.appearance().stageProperty().get()).isEqualTo(StageView.GRAPH);
-      lab.until(
-          () -> {
-            model.steps().next();
-            return lab.value("n3") == 1;
-          });
+      lab.until(() -> {
+        model.steps().next();
+        return lab.value("n3") == 1;
+      });
     }
   }
 

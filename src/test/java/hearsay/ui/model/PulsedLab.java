@@ -53,15 +53,14 @@ public final class PulsedLab implements AutoCloseable {
 
   /// Pulses until all that was asked for is done and shown; at least once.
   public void pulse() {
-    poll(
-        () -> {
-          var wasBusy = model.isBusy();
-          model.pulse(nowNanos += PULSE_NANOS);
-          if (wasBusy) {
-            scheduler.sleep(Duration.ofMillis(1));
-          }
-          return !wasBusy;
-        });
+    poll(() -> {
+      var wasBusy = model.isBusy();
+      model.pulse(nowNanos += PULSE_NANOS);
+      if (wasBusy) {
+        scheduler.sleep(Duration.ofMillis(1));
+      }
+      return !wasBusy;
+    });
   }
 
   /// Lets time pass until the next pulse.
@@ -71,12 +70,11 @@ public final class PulsedLab implements AutoCloseable {
 
   /// Pulses until something is so.
   public void until(Callable<Boolean> condition) {
-    poll(
-        () -> {
-          scheduler.sleep(Duration.ofMillis(5));
-          pulse();
-          return condition.call();
-        });
+    poll(() -> {
+      scheduler.sleep(Duration.ofMillis(5));
+      pulse();
+      return condition.call();
+    });
   }
 
   /// The limit is in real time on any host, because files are always read on real threads.

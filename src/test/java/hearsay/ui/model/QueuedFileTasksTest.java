@@ -37,10 +37,9 @@ class QueuedFileTasksTest {
       lessons.open(Path.of("assets/lessons/dead-link.yaml"));
       lessons.open(Path.of("assets/lessons/which-rule.yaml"));
 
-      lab.until(
-          () ->
-              lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _)
-                  && lesson.id().equals("which-rule"));
+      lab.until(() ->
+          lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _)
+              && lesson.id().equals("which-rule"));
       lab.pulse();
 
       assertThat(lab.now().nodes()).hasSize(4);

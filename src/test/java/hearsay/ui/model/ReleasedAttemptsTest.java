@@ -27,12 +27,11 @@ class ReleasedAttemptsTest {
   private static final Duration FRAME = Duration.ofMillis(100);
 
   private static void awaitLesson(PulsedLab lab, MemoryHost host) {
-    lab.until(
-        () -> {
-          host.scheduler().sleep(FRAME);
-          lab.sleep(FRAME.toNanos());
-          return lab.model().lessons().viewProperty().get() instanceof View.Playing;
-        });
+    lab.until(() -> {
+      host.scheduler().sleep(FRAME);
+      lab.sleep(FRAME.toNanos());
+      return lab.model().lessons().viewProperty().get() instanceof View.Playing;
+    });
   }
 
   @ParameterizedTest

@@ -151,10 +151,9 @@ class StoryStageTest {
   private void press(Runnable command) {
     command.run();
     lab.pulse();
-    lab.until(
-        () ->
-            model.gate().snapshots().stream().allMatch(Settling::isSettled)
-                && !model.gossip().isWaiting());
+    lab.until(() ->
+        model.gate().snapshots().stream().allMatch(Settling::isSettled)
+            && !model.gossip().isWaiting());
     lab.pulse();
   }
 }

@@ -43,9 +43,8 @@ class StudentVariantTest {
       assertThat(LessonStamp.in(SessionFile.read(saved.getFirst(), _ -> {})))
           .contains(LessonStamp.of(lesson, seed));
       assertThat(((Lessons.View.Choice) view.get()).lessons())
-          .allMatch(
-              each ->
-                  library.find(each.id(), seed).orElseThrow().lesson().orElseThrow().equals(each));
+          .allMatch(each ->
+              library.find(each.id(), seed).orElseThrow().lesson().orElseThrow().equals(each));
     }
   }
 }

@@ -94,11 +94,10 @@ class TwinTest {
 
     ring.twin().end();
 
-    lab.until(
-        () -> {
-          System.gc();
-          return journal.refersTo(null);
-        });
+    lab.until(() -> {
+      System.gc();
+      return journal.refersTo(null);
+    });
   }
 
   @Test
@@ -142,10 +141,9 @@ class TwinTest {
 
   private static long heldNews(LabViewModel side) {
     return side.cluster().journal().read(0, 100_000).stream()
-        .filter(
-            entry ->
-                entry.event() instanceof JournalEvent.FrameHeld held
-                    && held.kind() == MessageKind.DELTA)
+        .filter(entry ->
+            entry.event() instanceof JournalEvent.FrameHeld held
+                && held.kind() == MessageKind.DELTA)
         .count();
   }
 
@@ -300,10 +298,9 @@ class TwinTest {
     assertThat(sums.isLogged()).isFalse();
     assertThat(TwinVariant.offers(sums, 3))
         .map(offer -> offer.text(sums))
-        .noneMatch(
-            words ->
-                words.equals(LAB.text("difference.log"))
-                    || words.equals(LAB.text("difference.no_log")));
+        .noneMatch(words ->
+            words.equals(LAB.text("difference.log"))
+                || words.equals(LAB.text("difference.no_log")));
   }
 
   @Test

@@ -291,10 +291,9 @@ class TwoWindowsTest {
       intact.addAll(lines(Files.readAllBytes(each)));
     }
     intact.removeAll(spoiled);
-    taken.removeIf(
-        answer ->
-            before.stream().anyMatch(it -> it.contains(answer))
-                && intact.stream().noneMatch(it -> it.contains(answer)));
+    taken.removeIf(answer ->
+        before.stream().anyMatch(it -> it.contains(answer))
+            && intact.stream().noneMatch(it -> it.contains(answer)));
     restart(index);
     assertThat(broken.isEmpty() || windows.get(index).warns("work.damaged"))
         .as("the warning")

@@ -68,11 +68,10 @@ class AnswerInPictureTest {
 
   private void next(int page) {
     lab.click("#lessonCommit");
-    lab.until(
-        () -> {
-          lab.robot().type(KeyCode.PAGE_DOWN);
-          return isAsked(page);
-        });
+    lab.until(() -> {
+      lab.robot().type(KeyCode.PAGE_DOWN);
+      return isAsked(page);
+    });
   }
 
   private boolean isPressed(String text) {
@@ -121,11 +120,10 @@ class AnswerInPictureTest {
   /// Just around the card.
   private void circle(String node) {
     var card =
-        lab.onFx(
-            () -> {
-              var shown = lab.node("#node-" + node);
-              return shown.localToScreen(shown.getLayoutBounds());
-            });
+        lab.onFx(() -> {
+          var shown = lab.node("#node-" + node);
+          return shown.localToScreen(shown.getLayoutBounds());
+        });
     var robot = lab.robot();
     robot.moveTo(card.getMinX() - GAP, card.getMaxY() + GAP).press(MouseButton.PRIMARY);
     robot.moveTo(card.getMinX() - GAP, card.getMinY() - GAP);

@@ -156,10 +156,9 @@ class BackAndNextOnScreenTest {
     lab.until(() -> LabOnScreen.notes().isPresent());
     lab.showNotes();
     lab.pushInNotes(KeyCode.PAGE_DOWN);
-    lab.until(
-        () ->
-            LabOnScreen.notes().orElseThrow().getScene().getRoot().lookupAll(".lesson-say").stream()
-                .anyMatch(it -> ((Label) it).getText().equals("n1_a + 1")));
+    lab.until(() ->
+        LabOnScreen.notes().orElseThrow().getScene().getRoot().lookupAll(".lesson-say").stream()
+            .anyMatch(it -> ((Label) it).getText().equals("n1_a + 1")));
   }
 
   @Test
@@ -247,11 +246,10 @@ class BackAndNextOnScreenTest {
 
   private void untilShown(int taken, int steps, int value) {
     List<String> values = Collections.nCopies(5, Integer.toString(value));
-    lab.until(
-        () ->
-            list().taken() == taken
-                && list().steps().size() == steps
-                && lab.shownValues().equals(values));
+    lab.until(() ->
+        list().taken() == taken
+            && list().steps().size() == steps
+            && lab.shownValues().equals(values));
   }
 
   private void reassignToJAndK() {
@@ -262,18 +260,17 @@ class BackAndNextOnScreenTest {
   private void open(String story) throws IOException {
     var file = Files.writeString(directory.resolve("demo.story"), story);
     var model = lab.viewModel();
-    lab.run(
-        () ->
-            new FileMenu(
-                    model.sessions(),
-                    model.storyFiles(),
-                    model.lessons(),
-                    model.progressFiles(),
-                    model.presentation(),
-                    model.timeline(),
-                    model.appearance(),
-                    model.momentLinks())
-                .open(file));
+    lab.run(() ->
+        new FileMenu(
+                model.sessions(),
+                model.storyFiles(),
+                model.lessons(),
+                model.progressFiles(),
+                model.presentation(),
+                model.timeline(),
+                model.appearance(),
+                model.momentLinks())
+            .open(file));
   }
 
   private void push(KeyCode... keys) {

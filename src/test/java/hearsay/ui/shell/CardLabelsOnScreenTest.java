@@ -53,10 +53,8 @@ class CardLabelsOnScreenTest {
     for (var language : new String[] {"en", "de", "tr"}) {
       lab.run(() -> CurrentLanguage.set(Locale.of(language)));
 
-      lab.until(
-          () ->
-              drawn("#happening-n2")
-                  .equals(REQUESTS.get("earlier", REQUESTS.get("write.unknown"))));
+      lab.until(() ->
+          drawn("#happening-n2").equals(REQUESTS.get("earlier", REQUESTS.get("write.unknown"))));
       lab.until(() -> lab.isInside("#happening-n2") && lab.isInside("#port-n1"));
       lab.until(() -> lab.areApart("#port-n1", "#read-n1"));
     }

@@ -86,11 +86,9 @@ class CartCommandsOnScreenTest {
   }
 
   private void untilAll(int updates, Set<Item> items) {
-    lab.untilSnapshot(
-        now ->
-            now.running().stream()
-                .map(node -> (CartState) node.state())
-                .allMatch(
-                    cart -> cart.version().intValue() == updates && cart.items().equals(items)));
+    lab.untilSnapshot(now ->
+        now.running().stream()
+            .map(node -> (CartState) node.state())
+            .allMatch(cart -> cart.version().intValue() == updates && cart.items().equals(items)));
   }
 }

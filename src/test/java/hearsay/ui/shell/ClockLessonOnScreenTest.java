@@ -32,16 +32,14 @@ class ClockLessonOnScreenTest {
     var lessons = lab.viewModel().lessons();
     var labels = lab.viewModel().panes().diagramLabelsProperty();
     lab.run(() -> labels.set(EventLabels.STATE));
-    lab.run(
-        () ->
-            lessons.start(
-                LessonFile.read(LESSON + "\nshow: space-time\n", "small.yaml", 1)
-                    .lesson()
-                    .orElseThrow()));
-    lab.until(
-        () ->
-            lessons.viewProperty().get() instanceof View.Playing(_, var at)
-                && at.phase() == Phase.ASKING);
+    lab.run(() ->
+        lessons.start(
+            LessonFile.read(LESSON + "\nshow: space-time\n", "small.yaml", 1)
+                .lesson()
+                .orElseThrow()));
+    lab.until(() ->
+        lessons.viewProperty().get() instanceof View.Playing(_, var at)
+            && at.phase() == Phase.ASKING);
     assertThat(lab.onFx(labels::get)).isEqualTo(EventLabels.BOXES);
     lab.until(() -> lab.isShown("#diagram"));
     assertThat(lab.node("#diagramLabels").isDisabled()).isTrue();
@@ -51,12 +49,11 @@ class ClockLessonOnScreenTest {
     lab.run(() -> ((TextField) lab.node(".answer-vector")).setText("<2 1 0>"));
     assertThat(lab.isShown(".answer-error")).isFalse();
     lab.run(lessons::commit);
-    lab.until(
-        () ->
-            lessons.viewProperty().get() instanceof View.Playing(_, var at)
-                && Optional.ofNullable(at.visits().getLast().outcome())
-                    .filter(it -> it.isRight())
-                    .isPresent());
+    lab.until(() ->
+        lessons.viewProperty().get() instanceof View.Playing(_, var at)
+            && Optional.ofNullable(at.visits().getLast().outcome())
+                .filter(it -> it.isRight())
+                .isPresent());
     assertThat(lab.onFx(labels::get)).isEqualTo(EventLabels.VECTOR);
 
     lab.run(lessons::close);

@@ -34,10 +34,9 @@ class ClosedViewsTest {
   @Test
   void scaleWindowIsCollected() {
     var model = lab.viewModel();
-    lab.run(
-        () ->
-            new ScaleWindow(model.pulses(), model.appearance(), model.sessions(), null, lab.stage())
-                .open());
+    lab.run(() ->
+        new ScaleWindow(model.pulses(), model.appearance(), model.sessions(), null, lab.stage())
+            .open());
     watch("#scalePane");
 
     lab.run(() -> find("#scalePane").getScene().getWindow().hide());
@@ -51,12 +50,11 @@ class ClosedViewsTest {
     lab.run(() -> model.appearance().levelProperty().set(DetailLevel.EXPLORE));
     lab.run(() -> model.choice().askFor(TwinVariant.of(Topology.STAR)));
     watch("#twin");
-    lab.run(
-        () -> {
-          var twin = model.twin().shownProperty().get();
-          views.watch("view model", twin);
-          twin.selection().selectedNodeProperty().set("n1");
-        });
+    lab.run(() -> {
+      var twin = model.twin().shownProperty().get();
+      views.watch("view model", twin);
+      twin.selection().selectedNodeProperty().set("n1");
+    });
     lab.until(() -> lab.isShown("#inspectedSide"));
 
     lab.run(model.twin()::end);

@@ -16,12 +16,11 @@ class ClosedWindowTest {
   void changingTheLanguageDoesNotRestyleAClosedWindow() {
     var button = lab.onFx(() -> lab.node("#pause"));
 
-    lab.run(
-        () -> {
-          lab.window().close();
-          button.setStyle("-fx-rotate: 90"); // takes effect only if CSS is applied again
-          CurrentLanguage.set(Locale.GERMAN);
-        });
+    lab.run(() -> {
+      lab.window().close();
+      button.setStyle("-fx-rotate: 90"); // takes effect only if CSS is applied again
+      CurrentLanguage.set(Locale.GERMAN);
+    });
 
     assertThat(lab.onFx(button::getRotate)).isZero();
   }

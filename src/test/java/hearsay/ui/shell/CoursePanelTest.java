@@ -27,12 +27,11 @@ class CoursePanelTest {
   @CsvSource({"1024, de", "1366, en"})
   void fourActionsLeadToTheFirstQuestionOnPartitions(int width, String language) {
     lab.click("#lessons");
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().setLanguage(language);
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(700); // a title bar and a task bar take the rest of 768 pixels
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().setLanguage(language);
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(700); // a title bar and a task bar take the rest of 768 pixels
+    });
     lab.until(() -> lab.stage().getScene().getWidth() == width && lab.isShown(PARTITIONS));
     assertThat(lab.onFx(() -> bounds(".lesson-middle").contains(bounds(PARTITIONS)))).isTrue();
     assertThat(lab.node(PARTITIONS).getAccessibleText()).contains("The ocean cable fails", "4");
@@ -63,10 +62,9 @@ class CoursePanelTest {
     assertThat(lab.onFx(lab.viewModel().appearance().projectorProperty()::get)).isFalse();
 
     lab.robot().type(KeyCode.F2);
-    lab.until(
-        () ->
-            lab.isShown(PARTITIONS)
-                && lab.node("#recent-0").getAccessibleText().startsWith("First week"));
+    lab.until(() ->
+        lab.isShown(PARTITIONS)
+            && lab.node("#recent-0").getAccessibleText().startsWith("First week"));
     lab.robot().type(KeyCode.RIGHT);
     lab.until(() -> lab.isShown("#studyContinue"));
     lab.robot().type(KeyCode.DOWN, KeyCode.ENTER);
@@ -78,11 +76,10 @@ class CoursePanelTest {
   @Test
   void studyShowsTheTopicThatContinueOpens() {
     var last = Course.TOPICS.getLast();
-    lab.run(
-        () -> {
-          lab.viewModel().work().add(new Place(last.id(), "TRY", ""));
-          lab.viewModel().lessons().choose();
-        });
+    lab.run(() -> {
+      lab.viewModel().work().add(new Place(last.id(), "TRY", ""));
+      lab.viewModel().lessons().choose();
+    });
 
     var row = "#topic-" + last.id();
     lab.until(() -> lab.isShown(row) && bounds(".lesson-middle").contains(bounds(row)));

@@ -101,13 +101,12 @@ class CrowdOnScreenTest {
   void aPressFromNowhereMeansThePaintedNodeAndNoLinkBehindIt() {
     var disc = discOf("n77");
 
-    lab.run(
-        () -> {
-          var graph = lab.node("#graph");
-          var at = graph.localToScene(graph.screenToLocal(disc));
-          graph.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_PRESSED, at.getX(), at.getY()));
-          graph.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_RELEASED, at.getX(), at.getY()));
-        });
+    lab.run(() -> {
+      var graph = lab.node("#graph");
+      var at = graph.localToScene(graph.screenToLocal(disc));
+      graph.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_PRESSED, at.getX(), at.getY()));
+      graph.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_RELEASED, at.getX(), at.getY()));
+    });
 
     lab.until(() -> lab.viewModel().selection().selectedNodeProperty().get().equals("n77"));
     lab.until(() -> !lab.viewModel().isBusy());
@@ -163,13 +162,11 @@ class CrowdOnScreenTest {
 
     lab.run(() -> lab.viewModel().operations().operate("n77", 1));
 
-    lab.until(
-        () ->
-            lab.robot().lookup(".note").queryAllAs(Label.class).stream()
-                .anyMatch(
-                    note ->
-                        note.getText()
-                            .matches(".*" + GRAPH.pattern("links.tree", ANY, ANY, "n77") + ".*")));
+    lab.until(() ->
+        lab.robot().lookup(".note").queryAllAs(Label.class).stream()
+            .anyMatch(note ->
+                note.getText()
+                    .matches(".*" + GRAPH.pattern("links.tree", ANY, ANY, "n77") + ".*")));
   }
 
   /// Where a node is that is only painted: it is a control for as long as it is selected.

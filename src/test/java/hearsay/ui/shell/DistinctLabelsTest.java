@@ -61,15 +61,14 @@ class DistinctLabelsTest {
     var model = lab.viewModel();
     lab.run(enter);
     lab.until(() -> !model.isBusy());
-    lab.run(
-        () -> {
-          for (var language : Language.ALL.reversed()) {
-            model.appearance().setLanguage(language.toLanguageTag());
-            model.pulse(System.nanoTime());
-            lab.stage().getScene().getRoot().applyCss();
-            findClashes(state);
-          }
-        });
+    lab.run(() -> {
+      for (var language : Language.ALL.reversed()) {
+        model.appearance().setLanguage(language.toLanguageTag());
+        model.pulse(System.nanoTime());
+        lab.stage().getScene().getRoot().applyCss();
+        findClashes(state);
+      }
+    });
   }
 
   private void findClashes(String state) {

@@ -23,38 +23,28 @@ class EarlyAnswerTest {
   void letterPressedBeforeTheChoicesAppearRunsNoCommand() {
     var lessons = lab.viewModel().lessons();
     var isPressed = new AtomicBoolean();
-    lab.run(
-        () -> {
-          lessons
-              .viewProperty()
-              .subscribe(
-                  view -> {
-                    if (isSettingUpChoices(view) && !isPressed.getAndSet(true)) {
-                      Event.fireEvent(
-                          lab.stage().getScene().getRoot(),
-                          new KeyEvent(
-                              KeyEvent.KEY_PRESSED,
-                              "",
-                              "a",
-                              KeyCode.A,
-                              false,
-                              false,
-                              false,
-                              false));
-                    }
-                  });
-          lessons.start(ReleasedLessons.of("stale-read"));
-        });
+    lab.run(() -> {
+      lessons
+          .viewProperty()
+          .subscribe(view -> {
+            if (isSettingUpChoices(view) && !isPressed.getAndSet(true)) {
+              Event.fireEvent(
+                  lab.stage().getScene().getRoot(),
+                  new KeyEvent(
+                      KeyEvent.KEY_PRESSED, "", "a", KeyCode.A, false, false, false, false));
+            }
+          });
+      lessons.start(ReleasedLessons.of("stale-read"));
+    });
 
-    lab.until(
-        () -> {
-          if (lessons.viewProperty().get() instanceof Lessons.View.Playing(_, var progress)
-              && progress.phase() != Phase.ENTERING) {
-            lessons.skip();
-            lessons.next();
-          }
-          return isPressed.get();
-        });
+    lab.until(() -> {
+      if (lessons.viewProperty().get() instanceof Lessons.View.Playing(_, var progress)
+          && progress.phase() != Phase.ENTERING) {
+        lessons.skip();
+        lessons.next();
+      }
+      return isPressed.get();
+    });
 
     assertThat(lab.onFx(lab.viewModel().appearance().stageProperty()::get))
         .isEqualTo(StageView.GRAPH);

@@ -28,12 +28,11 @@ class EngineOnScreenTest {
       throws IOException {
     var engine = TinyEngine.in(directory);
     assertThat(lab.isShown("#pause")).isTrue();
-    lab.run(
-        () -> {
-          var twin = lab.viewModel().twin();
-          twin.setOtherEngines(List.of(new OtherEngine("Tiny 1", engine)));
-          lab.viewModel().choice().askFor(twin.variants().getLast());
-        });
+    lab.run(() -> {
+      var twin = lab.viewModel().twin();
+      twin.setOtherEngines(List.of(new OtherEngine("Tiny 1", engine)));
+      lab.viewModel().choice().askFor(twin.variants().getLast());
+    });
     lab.until(() -> lab.isShown("#twin"));
 
     lab.until(() -> lab.node("#pause").isDisabled() && lab.node("#pace").isDisabled());
@@ -43,10 +42,9 @@ class EngineOnScreenTest {
         .isEqualTo("Tiny 1: a cut refuses to listen · in mood calm");
 
     lab.run(() -> lab.viewModel().operations().operate("n1", 3));
-    lab.until(
-        () ->
-            lab.viewModel().twin().shownProperty().get().snapshotProperty().get().running().stream()
-                .allMatch(node -> node.shownValue().intValueExact() == 3));
+    lab.until(() ->
+        lab.viewModel().twin().shownProperty().get().snapshotProperty().get().running().stream()
+            .allMatch(node -> node.shownValue().intValueExact() == 3));
 
     lab.run(() -> lab.viewModel().twin().end());
     lab.until(() -> !lab.node("#pause").isDisabled());

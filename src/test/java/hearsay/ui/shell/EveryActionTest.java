@@ -85,11 +85,10 @@ class EveryActionTest {
   /// Starts a paused ring in which n1 and n2 are cut off and a majority write waits on n1.
   private Cluster prepare() {
     var ring = new ClusterSettings(5, Rule.PN, Topology.RING, 0, 1);
-    lab.onFx(
-        () -> {
-          lab.viewModel().choice().start(ring);
-          return true;
-        });
+    lab.onFx(() -> {
+      lab.viewModel().choice().start(ring);
+      return true;
+    });
     settle();
     var cluster = lab.onFx(lab.viewModel()::cluster);
     cluster.setConsistency(Consistency.MAJORITY);
@@ -128,12 +127,11 @@ class EveryActionTest {
   /// Waits until the window has shown the effect of all commands.
   private void settle() {
     var model = lab.viewModel();
-    lab.until(
-        () -> {
-          var wasBusy = model.isBusy();
-          model.pulse(System.nanoTime());
-          return !wasBusy && model.sessions().progressProperty().get().isEmpty();
-        });
+    lab.until(() -> {
+      var wasBusy = model.isBusy();
+      model.pulse(System.nanoTime());
+      return !wasBusy && model.sessions().progressProperty().get().isEmpty();
+    });
   }
 
   private Map<String, Action> commands() {

@@ -88,11 +88,10 @@ class ExploreTest {
     keepLogs();
     explore();
 
-    lab.until(
-        () ->
-            new ActionSearch(lab.window().actions())
-                .find(SHELL.text("amnesia") + " (" + LAB.text("amnesia.log") + ")").stream()
-                    .anyMatch(result -> !result.action().isEnabled()));
+    lab.until(() ->
+        new ActionSearch(lab.window().actions())
+            .find(SHELL.text("amnesia") + " (" + LAB.text("amnesia.log") + ")").stream()
+                .anyMatch(result -> !result.action().isEnabled()));
   }
 
   @Test
@@ -101,13 +100,12 @@ class ExploreTest {
 
     for (var level : DetailLevel.values()) {
       for (var isProjector : List.of(true, false)) {
-        lab.run(
-            () -> {
-              lab.viewModel().appearance().levelProperty().set(level);
-              lab.viewModel().appearance().projectorProperty().set(isProjector);
-              lab.stage().setWidth(LabSettings.MIN_WIDTH);
-              lab.stage().setHeight(LabSettings.MIN_HEIGHT);
-            });
+        lab.run(() -> {
+          lab.viewModel().appearance().levelProperty().set(level);
+          lab.viewModel().appearance().projectorProperty().set(isProjector);
+          lab.stage().setWidth(LabSettings.MIN_WIDTH);
+          lab.stage().setHeight(LabSettings.MIN_HEIGHT);
+        });
 
         lab.showControls();
         lab.until(() -> lab.isInside("#rule .broken-icon") && lab.isInside("#startOver"));
@@ -186,20 +184,19 @@ class ExploreTest {
     lab.untilWords(VERDICT.text("converged", 1));
     lab.until(() -> lab.isShown("#scrubber"));
 
-    lab.run(
-        () -> {
-          var scrubber = lab.node("#scrubber");
-          var at = scrubber.localToScene(20, 10);
-          scrubber.fireEvent(
-              new ContextMenuEvent(
-                  ContextMenuEvent.CONTEXT_MENU_REQUESTED,
-                  at.getX(),
-                  at.getY(),
-                  300, // on the screen: the headless platform fails to paint a menu at its edge
-                  300,
-                  false,
-                  null));
-        });
+    lab.run(() -> {
+      var scrubber = lab.node("#scrubber");
+      var at = scrubber.localToScene(20, 10);
+      scrubber.fireEvent(
+          new ContextMenuEvent(
+              ContextMenuEvent.CONTEXT_MENU_REQUESTED,
+              at.getX(),
+              at.getY(),
+              300, // on the screen: the headless platform fails to paint a menu at its edge
+              300,
+              false,
+              null));
+    });
 
     lab.until(() -> LabOnScreen.item(SHELL.text("file.link")).isPresent());
     lab.until(() -> !lab.viewModel().timeline().isLive());

@@ -169,23 +169,21 @@ class FirstDemoTest {
     click("#halves");
     lab.untilSnapshot(now -> now.groups().size() == 2);
     otherSide =
-        lab.onFx(
-            () ->
-                lab.now().nodes().keySet().stream()
-                    .filter(node -> !lab.groupOf("n1").contains(node))
-                    .findFirst()
-                    .orElseThrow());
+        lab.onFx(() ->
+            lab.now().nodes().keySet().stream()
+                .filter(node -> !lab.groupOf("n1").contains(node))
+                .findFirst()
+                .orElseThrow());
   }
 
   private void switchTo(Rule rule) {
     var name = ClusterChoice.name(rule);
     lab.choose("#rule", SHELL.text("rule." + rule.keyword(), name));
 
-    lab.untilSnapshot(
-        now ->
-            now.rule().equals(rule)
-                && now.groups().size() == 1
-                && now.running().size() == rule.defaultNodes());
+    lab.untilSnapshot(now ->
+        now.rule().equals(rule)
+            && now.groups().size() == 1
+            && now.running().size() == rule.defaultNodes());
   }
 
   private void click(String id) {
@@ -205,22 +203,17 @@ class FirstDemoTest {
   }
 
   private void untilValues(int besideN1, int elsewhere) {
-    lab.until(
-        () ->
-            LabOnScreen.NODES.stream()
-                .allMatch(
-                    node ->
-                        lab.text("#value-" + node)
-                            .equals(
-                                "" + (lab.groupOf("n1").contains(node) ? besideN1 : elsewhere))));
+    lab.until(() ->
+        LabOnScreen.NODES.stream()
+            .allMatch(node ->
+                lab.text("#value-" + node)
+                    .equals("" + (lab.groupOf("n1").contains(node) ? besideN1 : elsewhere))));
   }
 
   private void untilCarts(int updates, Set<Item> items) {
-    lab.untilSnapshot(
-        now ->
-            now.running().stream()
-                .map(node -> (CartState) node.state())
-                .allMatch(
-                    cart -> cart.version().intValue() == updates && cart.items().equals(items)));
+    lab.untilSnapshot(now ->
+        now.running().stream()
+            .map(node -> (CartState) node.state())
+            .allMatch(cart -> cart.version().intValue() == updates && cart.items().equals(items)));
   }
 }

@@ -94,11 +94,10 @@ class FirstPictureTest {
   private void shown(Runnable change) {
     lab.run(change);
     var enough = pictures.get() + 2;
-    lab.until(
-        () -> {
-          Platform.requestNextPulse();
-          return pictures.get() >= enough;
-        });
+    lab.until(() -> {
+      Platform.requestNextPulse();
+      return pictures.get() >= enough;
+    });
   }
 
   private void look() {
@@ -108,12 +107,11 @@ class FirstPictureTest {
       root.lookupAll(part).forEach(node -> collect(node, drawn));
     }
     root.applyCss();
-    drawn.forEach(
-        (node, looks) -> {
-          if (!looks.equals(looks(node))) {
-            unstyled.add(node.getParent().getStyleClass() + " > " + node.getStyleClass());
-          }
-        });
+    drawn.forEach((node, looks) -> {
+      if (!looks.equals(looks(node))) {
+        unstyled.add(node.getParent().getStyleClass() + " > " + node.getStyleClass());
+      }
+    });
     pictures.incrementAndGet();
   }
 

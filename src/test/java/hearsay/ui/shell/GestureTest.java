@@ -124,12 +124,11 @@ class GestureTest {
 
   /// The headless robot's mouse knows no keys, so the events are made here.
   private void shiftClick(Point2D onScreen) {
-    lab.run(
-        () -> {
-          var graph = lab.node("#graph");
-          Event.fireEvent(graph, withShift(MouseEvent.MOUSE_PRESSED, graph, onScreen));
-          Event.fireEvent(graph, withShift(MouseEvent.MOUSE_RELEASED, graph, onScreen));
-        });
+    lab.run(() -> {
+      var graph = lab.node("#graph");
+      Event.fireEvent(graph, withShift(MouseEvent.MOUSE_PRESSED, graph, onScreen));
+      Event.fireEvent(graph, withShift(MouseEvent.MOUSE_RELEASED, graph, onScreen));
+    });
   }
 
   private static MouseEvent withShift(EventType<MouseEvent> type, Node graph, Point2D onScreen) {
@@ -158,17 +157,10 @@ class GestureTest {
   /// What asks for a menu differs between platforms, and the headless one has nothing that does.
   private void openMenu(String node) {
     var at = lab.center(node);
-    lab.run(
-        () ->
-            Event.fireEvent(
-                lab.node("#node-" + node),
-                new ContextMenuEvent(
-                    ContextMenuEvent.CONTEXT_MENU_REQUESTED,
-                    0,
-                    0,
-                    at.getX(),
-                    at.getY(),
-                    false,
-                    null)));
+    lab.run(() ->
+        Event.fireEvent(
+            lab.node("#node-" + node),
+            new ContextMenuEvent(
+                ContextMenuEvent.CONTEXT_MENU_REQUESTED, 0, 0, at.getX(), at.getY(), false, null)));
   }
 }

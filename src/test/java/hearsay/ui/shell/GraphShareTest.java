@@ -17,11 +17,10 @@ class GraphShareTest {
   @ParameterizedTest
   @CsvSource({"1280, 800", "1366, 768", "1024, 768"})
   void graphIsTheLargestPartOfEveryView(int width, int height) {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(height);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(height);
+    });
     var scene = lab.stage().getScene();
     lab.until(() -> scene.getWidth() == width && scene.getHeight() == height);
 

@@ -36,12 +36,11 @@ class HeardWindowTest {
   @Test
   void whateverTakesTheFocusSaysWhatItIsAndHowItIsCalled() {
     lab.fillScreen();
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
-          lab.viewModel().panes().rightProperty().set(true);
-          lab.viewModel().panes().bottomProperty().set(true);
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
+      lab.viewModel().panes().rightProperty().set(true);
+      lab.viewModel().panes().bottomProperty().set(true);
+    });
     var nameless = new TreeSet<String>();
 
     for (var tab : List.of("values", "traffic", "events", "inspector", "faults")) {
@@ -66,28 +65,23 @@ class HeardWindowTest {
 
     lab.robot().type(KeyCode.RIGHT);
 
-    lab.until(
-        () ->
-            heard.stream()
-                .filter(
-                    line ->
-                        line.matches(
-                            GRAPH.pattern("plus", "n1")
-                                + "\\. n1: "
-                                + GRAPH.pattern("spoken", 0, ANY, ANY)
-                                + ".*"))
-                .anyMatch(
-                    line ->
-                        line.endsWith(
-                            GRAPH.text("heard.linked", EVENT.text("list.and", "n3, n4", "n5"))
-                                + ", "
-                                + GRAPH.text("heard.cut", "n2"))));
+    lab.until(() ->
+        heard.stream()
+            .filter(line ->
+                line.matches(
+                    GRAPH.pattern("plus", "n1")
+                        + "\\. n1: "
+                        + GRAPH.pattern("spoken", 0, ANY, ANY)
+                        + ".*"))
+            .anyMatch(line ->
+                line.endsWith(
+                    GRAPH.text("heard.linked", EVENT.text("list.and", "n3, n4", "n5"))
+                        + ", "
+                        + GRAPH.text("heard.cut", "n2"))));
     lab.robot().type(KeyCode.ENTER);
-    lab.until(
-        () ->
-            heard.stream()
-                .anyMatch(
-                    line -> line.contains(EVENT_TEXT.text("operation.counted", "n1", "+1", 1))));
+    lab.until(() ->
+        heard.stream()
+            .anyMatch(line -> line.contains(EVENT_TEXT.text("operation.counted", "n1", "+1", 1))));
   }
 
   @Test
@@ -106,20 +100,17 @@ class HeardWindowTest {
     lab.until(() -> lab.node("#valuesChart > ChartPane").getAccessibleText() != null);
     lab.run(() -> lab.node("#valuesChart > ChartPane").requestFocus());
     lab.robot().type(KeyCode.DOWN);
-    lab.until(
-        () ->
-            heard.stream()
-                .anyMatch(line -> line.matches(CHART.pattern("values.shows", "n" + ANY, 1))));
+    lab.until(() ->
+        heard.stream().anyMatch(line -> line.matches(CHART.pattern("values.shows", "n" + ANY, 1))));
     lab.robot().type(KeyCode.LEFT);
     lab.until(() -> !lab.viewModel().timeline().isLive());
     lab.robot().type(KeyCode.LEFT);
     lab.run(() -> lab.viewModel().selection().selectionProperty().set(Selection.NONE));
     lab.run(() -> lab.viewModel().selection().selectedNodeProperty().set(""));
-    lab.until(
-        () ->
-            lab.node("#valuesChart > ChartPane")
-                .getAccessibleText()
-                .matches(CHART.pattern("values.spoken", 5, 0, 1, ANY)));
+    lab.until(() ->
+        lab.node("#valuesChart > ChartPane")
+            .getAccessibleText()
+            .matches(CHART.pattern("values.spoken", 5, 0, 1, ANY)));
   }
 
   @Test

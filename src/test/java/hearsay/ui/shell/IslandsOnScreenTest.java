@@ -123,12 +123,11 @@ class IslandsOnScreenTest {
 
   private List<Point2D> places() {
     lab.until(() -> !graph().areCardsMoving());
-    return lab.onFx(
-        () ->
-            LabOnScreen.NODES.stream()
-                .map(node -> lab.node("#node-" + node))
-                .map(card -> card.localToScene(0, 0))
-                .toList());
+    return lab.onFx(() ->
+        LabOnScreen.NODES.stream()
+            .map(node -> lab.node("#node-" + node))
+            .map(card -> card.localToScene(0, 0))
+            .toList());
   }
 
   private Point2D onScreen(Point point) {

@@ -96,29 +96,27 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     var model = start.call();
     FxToolkit.registerPrimaryStage();
     // A stage that others had keeps their place and size, which may reach beyond the screen.
-    FxToolkit.registerStage(
-        () -> {
-          var stage = new Stage();
-          stage.setX(0);
-          stage.setY(0);
-          window = new LabWindow(stage, model, desktop.get());
-          window.show(1000, 800);
-          viewModel().appearance().levelProperty().set(level);
-          return stage;
-        });
+    FxToolkit.registerStage(() -> {
+      var stage = new Stage();
+      stage.setX(0);
+      stage.setY(0);
+      window = new LabWindow(stage, model, desktop.get());
+      window.show(1000, 800);
+      viewModel().appearance().levelProperty().set(level);
+      return stage;
+    });
   }
 
   @Override
   public void afterEach(ExtensionContext test) {
-    run(
-        () -> {
-          window.close();
-          // The headless platform neither closes a dialog with its owner nor takes its focus away,
-          // so the robot would write a later test's text into it.
-          List.copyOf(Window.getWindows()).forEach(Window::hide);
-          viewModel().close();
-          CurrentLanguage.set(Locale.ENGLISH); // whatever the test spoke
-        });
+    run(() -> {
+      window.close();
+      // The headless platform neither closes a dialog with its owner nor takes its focus away,
+      // so the robot would write a later test's text into it.
+      List.copyOf(Window.getWindows()).forEach(Window::hide);
+      viewModel().close();
+      CurrentLanguage.set(Locale.ENGLISH); // whatever the test spoke
+    });
     robot.robotContext().getMouseRobot().releaseNoWait();
     robot.robotContext().getKeyboardRobot().release();
   }
@@ -146,11 +144,10 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// Makes the window as large as the screen.
   void fillScreen() {
-    run(
-        () -> {
-          stage().setWidth(Screen.getPrimary().getBounds().getWidth());
-          stage().setHeight(Screen.getPrimary().getBounds().getHeight());
-        });
+    run(() -> {
+      stage().setWidth(Screen.getPrimary().getBounds().getWidth());
+      stage().setHeight(Screen.getPrimary().getBounds().getHeight());
+    });
   }
 
   public FxRobot robot() {
@@ -316,22 +313,20 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
     var stood = new AtomicInteger();
     await()
         .pollInterval(Duration.ofMillis(20))
-        .until(
-            () -> {
-              var now = place(node);
-              boolean stands = now.equals(last.getAndSet(now));
-              return stood.updateAndGet(times -> stands ? times + 1 : 0) >= STILL;
-            });
+        .until(() -> {
+          var now = place(node);
+          boolean stands = now.equals(last.getAndSet(now));
+          return stood.updateAndGet(times -> stands ? times + 1 : 0) >= STILL;
+        });
     return last.get();
   }
 
   private Point2D place(String node) {
-    return onFx(
-        () -> {
-          var card = node("#node-" + node);
-          var bounds = card.localToScreen(card.getLayoutBounds());
-          return new Point2D(bounds.getCenterX(), bounds.getCenterY());
-        });
+    return onFx(() -> {
+      var card = node("#node-" + node);
+      var bounds = card.localToScreen(card.getLayoutBounds());
+      return new Point2D(bounds.getCenterX(), bounds.getCenterY());
+    });
   }
 
   /// The middle of a link as drawn, on the screen.
@@ -347,12 +342,8 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
   /// What n1 to n5 hold.
   public List<Long> values() {
     return NODES.stream()
-        .map(
-            node ->
-                now()
-                    .node(node)
-                    .map(at -> at.state().asCounter().value().longValueExact())
-                    .orElse(-1L))
+        .map(node ->
+            now().node(node).map(at -> at.state().asCounter().value().longValueExact()).orElse(-1L))
         .toList();
   }
 
@@ -395,11 +386,10 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
   }
 
   public void run(Runnable task) {
-    onFx(
-        () -> {
-          task.run();
-          return true;
-        });
+    onFx(() -> {
+      task.run();
+      return true;
+    });
   }
 
   public <T> T onFx(Callable<T> task) {

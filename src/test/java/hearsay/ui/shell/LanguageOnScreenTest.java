@@ -45,12 +45,11 @@ class LanguageOnScreenTest {
   @Test
   void theWholeWindowSpeaksTheLanguageThatIsChosen() {
     lab.fillScreen();
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
-          lab.viewModel().panes().rightProperty().set(true);
-          lab.viewModel().panes().bottomProperty().set(true);
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
+      lab.viewModel().panes().rightProperty().set(true);
+      lab.viewModel().panes().bottomProperty().set(true);
+    });
 
     lab.run(() -> lab.viewModel().appearance().setLanguage(Language.PSEUDO.toLanguageTag()));
     lab.click("#plus-n1"); // what was said before stays as it was
@@ -80,13 +79,12 @@ class LanguageOnScreenTest {
       String language, int width, int height, double scale) {
     var model = lab.viewModel();
     var looks = model.appearance();
-    lab.run(
-        () -> {
-          looks.setLanguage(language);
-          looks.scaleProperty().set(scale);
-          root().resize(width, height);
-          model.links().isolate("n2");
-        });
+    lab.run(() -> {
+      looks.setLanguage(language);
+      looks.scaleProperty().set(scale);
+      root().resize(width, height);
+      model.links().isolate("n2");
+    });
     lab.until(() -> lab.severed().size() == 8);
     lab.run(() -> model.operations().operate("n1", 1));
     lab.until(() -> lab.values().equals(List.of(1L, 0L, 1L, 1L, 1L)));
@@ -129,12 +127,11 @@ class LanguageOnScreenTest {
   private void see(String view, Runnable change) {
     lab.run(change);
     for (int pass = 0; pass < 4; pass++) {
-      lab.run(
-          () -> {
-            lab.viewModel().pulse(System.nanoTime());
-            root().applyCss();
-            root().layout();
-          });
+      lab.run(() -> {
+        lab.viewModel().pulse(System.nanoTime());
+        root().applyCss();
+        root().layout();
+      });
     }
     lab.run(() -> Clipped.in(root()).forEach(words -> clipped.putIfAbsent(words, view)));
   }

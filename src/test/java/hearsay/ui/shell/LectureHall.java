@@ -52,27 +52,22 @@ final class LectureHall implements BeforeEachCallback, AfterEachCallback {
   private static LabViewModel start() throws Exception {
     FxToolkit.registerPrimaryStage();
     var settings = new ClusterSettings(5, Rule.PN, Topology.MESH, FRAME.toNanos(), 1);
-    return OnFx.onFx(
-        () ->
-            new LabViewModel(
-                Cluster.start(settings.withHost(new MemoryHost())), LabSettings.DEFAULT));
+    return OnFx.onFx(() ->
+        new LabViewModel(Cluster.start(settings.withHost(new MemoryHost())), LabSettings.DEFAULT));
   }
 
   @Override
   public void beforeEach(ExtensionContext test) throws Exception {
     lab.beforeEach(test);
-    lab.run(
-        () -> {
-          lab.stage().setWidth(1024);
-          lab.stage().setHeight(768);
-          model().appearance().projectorProperty().set(true);
-          model().appearance().reducedMotionProperty().set(true);
-          SpokenFeedback.install(lab.window(), spoken::add);
-        });
-    lab.until(
-        () ->
-            root().getLayoutBounds().getWidth() == 1024
-                && root().getLayoutBounds().getHeight() == 768);
+    lab.run(() -> {
+      lab.stage().setWidth(1024);
+      lab.stage().setHeight(768);
+      model().appearance().projectorProperty().set(true);
+      model().appearance().reducedMotionProperty().set(true);
+      SpokenFeedback.install(lab.window(), spoken::add);
+    });
+    lab.until(() ->
+        root().getLayoutBounds().getWidth() == 1024 && root().getLayoutBounds().getHeight() == 768);
   }
 
   @Override

@@ -59,35 +59,33 @@ class LecturesOnScreenTest {
   void theEditorAndTheNotesShowLongRightToLeftText() {
     var text = "שלום עולם ".repeat(19) + "?";
     var story = "scene: " + text.substring(0, 79) + "\nask: " + text + "\nnote: " + text;
-    hall.run(
-        () -> {
-          hall.open(story);
-          hall.model().editor().open();
-          hall.settle();
-          hall.model().notes().shownProperty().set(true);
-          hall.press(PAGE_DOWN);
-          hall.model().notes().revealedProperty().set(true);
+    hall.run(() -> {
+      hall.open(story);
+      hall.model().editor().open();
+      hall.settle();
+      hall.model().notes().shownProperty().set(true);
+      hall.press(PAGE_DOWN);
+      hall.model().notes().revealedProperty().set(true);
 
-          assertThat(((TextArea) hall.root().lookup("#storyText")).getText()).isEqualTo(story);
-          var notes = Window.getWindows().getLast().getScene().getRoot();
-          notes.applyCss();
-          notes.layout();
-          assertThat(notes.lookupAll(".lesson-say"))
-              .extracting(it -> ((Label) it).getText().replace("\n", ""))
-              .contains(text);
-          assertThat(Clipped.in(notes)).isEmpty();
-        });
+      assertThat(((TextArea) hall.root().lookup("#storyText")).getText()).isEqualTo(story);
+      var notes = Window.getWindows().getLast().getScene().getRoot();
+      notes.applyCss();
+      notes.layout();
+      assertThat(notes.lookupAll(".lesson-say"))
+          .extracting(it -> ((Label) it).getText().replace("\n", ""))
+          .contains(text);
+      assertThat(Clipped.in(notes)).isEmpty();
+    });
   }
 
   private void present(String story) throws StoryException {
     var scenes = Lecture.parse(story).scenes();
     var presses = scenes.stream().flatMap(it -> it.presses().stream()).toList();
 
-    hall.run(
-        () -> {
-          hall.open(story);
-          check(presses.getFirst());
-        });
+    hall.run(() -> {
+      hall.open(story);
+      check(presses.getFirst());
+    });
     presses.stream().skip(1).forEach(it -> hall.run(() -> pressAndCheck(PAGE_DOWN, it)));
     presses.reversed().stream().skip(1).forEach(it -> hall.run(() -> pressAndCheck(PAGE_UP, it)));
   }
@@ -124,39 +122,37 @@ class LecturesOnScreenTest {
 
   @Test
   void feedbackAppearsBelowTheWords() {
-    hall.run(
-        () -> {
-          hall.open("scene: " + "Title ".repeat(13) + "\nn1+1");
-          hall.press(PAGE_UP);
-          hall.model().appearance().controlsShownProperty().set(true);
+    hall.run(() -> {
+      hall.open("scene: " + "Title ".repeat(13) + "\nn1+1");
+      hall.press(PAGE_UP);
+      hall.model().appearance().controlsShownProperty().set(true);
 
-          var refusal = hall.model().captions().currentProperty().get().text();
-          assertThat(refusal).isNotEmpty();
-          assertThat(hall.allText()).contains(refusal, "Title");
-          assertThat(hall.bounds(".words-bar").contains(hall.bounds("#storyWords"))).isTrue();
-          assertThat(hall.bounds(".words-bar").getMaxY())
-              .isLessThanOrEqualTo(hall.bounds("#captionText").getMinY());
-        });
+      var refusal = hall.model().captions().currentProperty().get().text();
+      assertThat(refusal).isNotEmpty();
+      assertThat(hall.allText()).contains(refusal, "Title");
+      assertThat(hall.bounds(".words-bar").contains(hall.bounds("#storyWords"))).isTrue();
+      assertThat(hall.bounds(".words-bar").getMaxY())
+          .isLessThanOrEqualTo(hall.bounds("#captionText").getMinY());
+    });
   }
 
   @Test
   void cardsFitTheirRuleAfterTheGraphWasHidden() {
-    hall.run(
-        () -> {
-          hall.open(
-              """
-              scene: Operations
-              rule operations fifo; nodes 2
-              scene: Diagram
-              rule pn; nodes 2; show diagram
-              scene: Cart
-              rule lww; nodes 2; show graph
-              """);
-          var buffered = hall.bounds("#node-n1");
-          hall.press(PAGE_DOWN);
-          hall.press(PAGE_DOWN);
+    hall.run(() -> {
+      hall.open(
+          """
+          scene: Operations
+          rule operations fifo; nodes 2
+          scene: Diagram
+          rule pn; nodes 2; show diagram
+          scene: Cart
+          rule lww; nodes 2; show graph
+          """);
+      var buffered = hall.bounds("#node-n1");
+      hall.press(PAGE_DOWN);
+      hall.press(PAGE_DOWN);
 
-          assertThat(hall.bounds("#node-n1").getHeight()).isLessThan(buffered.getHeight());
-        });
+      assertThat(hall.bounds("#node-n1").getHeight()).isLessThan(buffered.getHeight());
+    });
   }
 }

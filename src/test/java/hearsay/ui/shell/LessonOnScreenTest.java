@@ -75,11 +75,10 @@ class LessonOnScreenTest {
         .as("its summary, and not what is to be predicted")
         .contains(Course.summary(listed.id()))
         .doesNotContain(listed.idea().in(Lessons.language()));
-    lab.until(
-        () -> {
-          lab.robot().type(KeyCode.TAB);
-          return lab.node("#try-replicas").isFocused();
-        });
+    lab.until(() -> {
+      lab.robot().type(KeyCode.TAB);
+      return lab.node("#try-replicas").isFocused();
+    });
     lab.robot().type(KeyCode.ENTER);
     lab.until(() -> isPlaying("one-click"));
     start(CHOICE + TURN);
@@ -93,11 +92,10 @@ class LessonOnScreenTest {
     untilPhase(Phase.REVEALED);
     assertThat(lab.isShown(".compared.wrong")).isTrue();
 
-    lab.until(
-        () -> {
-          lab.robot().type(KeyCode.PAGE_DOWN);
-          return isIn(Phase.TURN);
-        });
+    lab.until(() -> {
+      lab.robot().type(KeyCode.PAGE_DOWN);
+      return isIn(Phase.TURN);
+    });
     lab.run(() -> lab.node("#lessonHint").requestFocus());
     lab.robot().type(KeyCode.ENTER, KeyCode.ENTER, KeyCode.ENTER);
     lab.until(() -> lab.node("#lessonSolve").isFocused());

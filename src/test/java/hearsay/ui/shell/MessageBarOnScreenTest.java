@@ -25,14 +25,13 @@ class MessageBarOnScreenTest {
   @CsvSource({"1024, false, en", "1024, true, de", "1366, true, tr", "1920, false, de"})
   void theHeadlineKeepsItsSizeAndIsNotCut(int width, boolean isCompared, String language) {
     var model = lab.viewModel();
-    lab.run(
-        () -> {
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(768);
-          CurrentLanguage.set(Locale.of(language));
-          model.appearance().projectorProperty().set(true);
-          model.choice().startOver(Rule.LWW);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(768);
+      CurrentLanguage.set(Locale.of(language));
+      model.appearance().projectorProperty().set(true);
+      model.choice().startOver(Rule.LWW);
+    });
     lab.until(() -> lab.now().rule() == Rule.LWW && !model.isBusy());
     if (isCompared) {
       lab.run(() -> model.choice().askFor(TwinVariant.of(Rule.OR_SET)));
@@ -41,12 +40,11 @@ class MessageBarOnScreenTest {
     lab.until(() -> lab.stage().getScene().getWidth() == width);
     var sizes = sizes();
 
-    lab.run(
-        () -> {
-          model.operations().arm("n1", new Operation.Add(Item.MILK));
-          model.operations().arm("n2", new Operation.Add(Item.EGGS));
-          model.operations().fireArmed();
-        });
+    lab.run(() -> {
+      model.operations().arm("n1", new Operation.Add(Item.MILK));
+      model.operations().arm("n2", new Operation.Add(Item.EGGS));
+      model.operations().fireArmed();
+    });
     lab.until(() -> lab.now().isAgreed() && lab.now().operations().increments().intValue() == 2);
     lab.run(() -> model.links().isolate("n1"));
     lab.until(() -> !model.isBusy());
@@ -66,16 +64,15 @@ class MessageBarOnScreenTest {
 
   /// Returns the headline's font size and the bar's height, once the styles have settled.
   private List<Double> sizes() {
-    return lab.onFx(
-        () -> {
-          var root = lab.stage().getScene().getRoot();
-          for (int pass = 0; pass < 3; pass++) {
-            root.applyCss();
-            root.layout();
-          }
-          return List.of(
-              label("#words").getFont().getSize(), lab.node("#pill").getLayoutBounds().getHeight());
-        });
+    return lab.onFx(() -> {
+      var root = lab.stage().getScene().getRoot();
+      for (int pass = 0; pass < 3; pass++) {
+        root.applyCss();
+        root.layout();
+      }
+      return List.of(
+          label("#words").getFont().getSize(), lab.node("#pill").getLayoutBounds().getHeight());
+    });
   }
 
   private Label label(String id) {

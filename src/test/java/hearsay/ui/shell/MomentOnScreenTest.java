@@ -54,13 +54,12 @@ class MomentOnScreenTest {
   /// A hundred in a second.
   private static List<JournalEntry> entries() {
     return RandomStory.of(Rule.PN, 1, 300).entries().stream()
-        .map(
-            entry ->
-                new JournalEntry(
-                    entry.position(),
-                    entry.position() * 10_000_000,
-                    1_000 + entry.position() * 10,
-                    entry.event()))
+        .map(entry ->
+            new JournalEntry(
+                entry.position(),
+                entry.position() * 10_000_000,
+                1_000 + entry.position() * 10,
+                entry.event()))
         .toList();
   }
 
@@ -73,9 +72,8 @@ class MomentOnScreenTest {
 
     lab.robot().press(KeyCode.CONTROL).type(KeyCode.L).release(KeyCode.CONTROL);
 
-    lab.until(
-        () ->
-            lab.text("#captionText").matches(LAB.pattern("moment.copied", "lesson.hearsay", ANY)));
+    lab.until(() ->
+        lab.text("#captionText").matches(LAB.pattern("moment.copied", "lesson.hearsay", ANY)));
     assertThat(lab.onFx(() -> Clipboard.getSystemClipboard().getString()))
         .startsWith("hearsay " + directory)
         .contains(" --at=0:00.39 ")

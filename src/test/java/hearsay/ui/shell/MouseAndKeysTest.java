@@ -84,11 +84,10 @@ class MouseAndKeysTest {
 
   @Test
   void afterAClickInTheBarTheKeysAreForTheGraph() {
-    lab.run(
-        () -> {
-          lab.node("#pause").requestFocus();
-          Event.fireEvent(lab.node("#pause"), clicked());
-        });
+    lab.run(() -> {
+      lab.node("#pause").requestFocus();
+      Event.fireEvent(lab.node("#pause"), clicked());
+    });
 
     assertThat(lab.onFx(() -> lab.stage().getScene().getFocusOwner().getId())).isEqualTo("graph");
   }
@@ -150,11 +149,10 @@ class MouseAndKeysTest {
             GRAPH.text("menu.isolate", "n2"),
             GRAPH.text("menu.mute", "n2"),
             GRAPH.text("menu.deafen", "n2"));
-    lab.run(
-        () ->
-            menuItems().stream()
-                .filter(item -> GRAPH.text("menu.heal", "n2").equals(item.getText()))
-                .forEach(MenuItem::fire));
+    lab.run(() ->
+        menuItems().stream()
+            .filter(item -> GRAPH.text("menu.heal", "n2").equals(item.getText()))
+            .forEach(MenuItem::fire));
     lab.until(() -> lab.severed().isEmpty());
   }
 
@@ -187,12 +185,11 @@ class MouseAndKeysTest {
   /// The headless robot's mouse knows no keys, so the events are made here.
   private void clickWithCtrl(String id) {
     lab.until(() -> lab.values().stream().allMatch(value -> value == 0));
-    lab.run(
-        () -> {
-          var button = lab.node(id);
-          Event.fireEvent(button, withCtrl(MouseEvent.MOUSE_PRESSED, button));
-          Event.fireEvent(button, withCtrl(MouseEvent.MOUSE_RELEASED, button));
-        });
+    lab.run(() -> {
+      var button = lab.node(id);
+      Event.fireEvent(button, withCtrl(MouseEvent.MOUSE_PRESSED, button));
+      Event.fireEvent(button, withCtrl(MouseEvent.MOUSE_RELEASED, button));
+    });
   }
 
   private static MouseEvent withCtrl(EventType<MouseEvent> type, Node button) {

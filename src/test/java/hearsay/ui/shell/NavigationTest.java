@@ -25,26 +25,25 @@ class NavigationTest {
 
   @Test
   void everyActionIsInAMenuAndInThePaletteAtEveryLevel() {
-    lab.run(
-        () -> {
-          var actions = lab.window().actions();
-          var search = new ActionSearch(actions);
-          var results = search.find("");
-          var names =
-              results.stream().map(result -> ActionMenus.item(result.action()).getText()).toList();
-          for (var level : DetailLevel.values()) {
-            lab.viewModel().appearance().levelProperty().set(level);
-            assertThat(
-                    ((MenuBar) lab.node("#menuBar"))
-                        .getMenus().stream().flatMap(NavigationTest::leaves))
-                .containsExactlyInAnyOrderElementsOf(names);
-          }
-          assertThat(results).allMatch(result -> search.find(result.title()).contains(result));
-          var shortcuts =
-              results.stream().flatMap(result -> result.action().shortcuts().stream()).toList();
-          assertThat(shortcuts).extracting(Shortcut::command).contains(KeyCommand.values());
-          assertThat(shortcuts).extracting(Shortcut::text).doesNotHaveDuplicates();
-        });
+    lab.run(() -> {
+      var actions = lab.window().actions();
+      var search = new ActionSearch(actions);
+      var results = search.find("");
+      var names =
+          results.stream().map(result -> ActionMenus.item(result.action()).getText()).toList();
+      for (var level : DetailLevel.values()) {
+        lab.viewModel().appearance().levelProperty().set(level);
+        assertThat(
+                ((MenuBar) lab.node("#menuBar"))
+                    .getMenus().stream().flatMap(NavigationTest::leaves))
+            .containsExactlyInAnyOrderElementsOf(names);
+      }
+      assertThat(results).allMatch(result -> search.find(result.title()).contains(result));
+      var shortcuts =
+          results.stream().flatMap(result -> result.action().shortcuts().stream()).toList();
+      assertThat(shortcuts).extracting(Shortcut::command).contains(KeyCommand.values());
+      assertThat(shortcuts).extracting(Shortcut::text).doesNotHaveDuplicates();
+    });
   }
 
   private static Stream<String> leaves(MenuItem item) {
@@ -86,10 +85,9 @@ class NavigationTest {
         () -> lab.text("#pause").equals(SHELL.text("play")) && !lab.node("#pause").isDisabled());
     assertThat(lab.onFx(() -> lab.node("#concurrent").isDisabled())).isFalse();
     assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
-    lab.run(
-        () ->
-            assertThat(new ActionSearch(lab.window().actions()).find(SHELL.text("log.with")))
-                .singleElement()
-                .matches(result -> result.action().isEnabled()));
+    lab.run(() ->
+        assertThat(new ActionSearch(lab.window().actions()).find(SHELL.text("log.with")))
+            .singleElement()
+            .matches(result -> result.action().isEnabled()));
   }
 }

@@ -43,15 +43,14 @@ class NodeAndLinkActionsTest {
 
   private void run(String menuKey, String item) {
     lab.until(() -> lab.isShown("#node-n1") && !lab.viewModel().isBusy());
-    lab.run(
-        () -> {
-          var action =
-              new ActionSearch(lab.window().actions())
-                  .find(SHELL.text(menuKey) + (item.isEmpty() ? "" : " › " + item))
-                  .getFirst()
-                  .action();
-          assertThat(action.isEnabled()).isTrue();
-          action.run();
-        });
+    lab.run(() -> {
+      var action =
+          new ActionSearch(lab.window().actions())
+              .find(SHELL.text(menuKey) + (item.isEmpty() ? "" : " › " + item))
+              .getFirst()
+              .action();
+      assertThat(action.isEnabled()).isTrue();
+      action.run();
+    });
   }
 }

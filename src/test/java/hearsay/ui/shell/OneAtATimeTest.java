@@ -39,11 +39,10 @@ class OneAtATimeTest {
 
   @Test
   void aTabOpensAndClosesEvenWithLargeText() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(1280);
-          lab.stage().setHeight(780);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(1280);
+      lab.stage().setHeight(780);
+    });
     lab.robot().type(KeyCode.P);
     lab.until(() -> lab.isShown("#tab-values") && !lab.isShown("#valuesChart"));
 
@@ -59,12 +58,11 @@ class OneAtATimeTest {
     lab.run(() -> lab.viewModel().lessons().choose());
     lab.until(() -> lab.isShown("#lessonPane"));
 
-    lab.run(
-        () -> {
-          var journal = lab.viewModel().timeline().journal();
-          var session = new Session(journal, List.of(), Map.of(), 0);
-          lab.viewModel().sessions().show(session, "lesson.hearsay");
-        });
+    lab.run(() -> {
+      var journal = lab.viewModel().timeline().journal();
+      var session = new Session(journal, List.of(), Map.of(), 0);
+      lab.viewModel().sessions().show(session, "lesson.hearsay");
+    });
 
     lab.until(() -> lab.isShown("#pastBanner") && !lab.isShown("#lessonPane"));
   }
@@ -72,11 +70,10 @@ class OneAtATimeTest {
   @Test
   void theSheetOfKeysFitsWindowsOfAnyHeight() {
     for (var height : List.of(600, 690, 780)) {
-      lab.run(
-          () -> {
-            lab.stage().setWidth(1.6 * height);
-            lab.stage().setHeight(height);
-          });
+      lab.run(() -> {
+        lab.stage().setWidth(1.6 * height);
+        lab.stage().setHeight(height);
+      });
       lab.robot().type(KeyCode.F1);
       lab.until(() -> lab.isInside("#content"));
       lab.robot().type(KeyCode.ESCAPE);

@@ -23,18 +23,17 @@ class OpenFileHandlerTest {
     var toolkitEvents = new ArrayList<String>();
     FxToolkit.registerPrimaryStage();
 
-    FxToolkit.setupFixture(
-        () -> {
-          var glass = Application.GetApplication();
-          var toolkit = glass.getEventHandler();
-          toolkitEvents.addAll(events(toolkit.getClass()));
-          try {
-            OpenFileHandler.install(opened::add);
-            glass.getEventHandler().handleOpenFilesAction(glass, 0, names);
-          } finally {
-            glass.setEventHandler(toolkit);
-          }
-        });
+    FxToolkit.setupFixture(() -> {
+      var glass = Application.GetApplication();
+      var toolkit = glass.getEventHandler();
+      toolkitEvents.addAll(events(toolkit.getClass()));
+      try {
+        OpenFileHandler.install(opened::add);
+        glass.getEventHandler().handleOpenFilesAction(glass, 0, names);
+      } finally {
+        glass.setEventHandler(toolkit);
+      }
+    });
 
     assertThat(opened).containsExactly(file);
     assertThat(toolkitEvents).isNotEmpty().isSubsetOf(events(OpenFileHandler.class));

@@ -143,15 +143,13 @@ class OpenQuestionOnScreenTest {
   }
 
   private List<String> enabledExports() {
-    return lab.onFx(
-        () ->
-            group("export").entries().get().stream()
-                .filter(
-                    it ->
-                        (it instanceof Action action && action.isEnabled())
-                            || (it instanceof ActionGroup group && group.enabled().getAsBoolean()))
-                .map(MenuEntry::id)
-                .toList());
+    return lab.onFx(() ->
+        group("export").entries().get().stream()
+            .filter(it ->
+                (it instanceof Action action && action.isEnabled())
+                    || (it instanceof ActionGroup group && group.enabled().getAsBoolean()))
+            .map(MenuEntry::id)
+            .toList());
   }
 
   private ActionGroup group(String id) {
@@ -172,26 +170,23 @@ class OpenQuestionOnScreenTest {
 
   /// Chooses the graph, and waits for its cards or for the notice that takes their place.
   private void untilGraphShown(boolean isShown) {
-    lab.until(
-        () -> {
-          lab.viewModel().appearance().stageProperty().set(StageView.GRAPH);
-          return lab.isShown("#graphHiddenByQuestion") != isShown
-              && lab.isShown("#node-n1") == isShown
-              && lab.isShown(".vector-entry") == isShown;
-        });
+    lab.until(() -> {
+      lab.viewModel().appearance().stageProperty().set(StageView.GRAPH);
+      return lab.isShown("#graphHiddenByQuestion") != isShown
+          && lab.isShown("#node-n1") == isShown
+          && lab.isShown(".vector-entry") == isShown;
+    });
   }
 
   /// Selects the first update and presses Shift+Right, which is the keyboard's Shift-click.
   private void compareUpdates() {
-    lab.run(
-        () -> {
-          lab.node("#diagram").requestFocus();
-          lab.viewModel().selection().select(new Selection.Event(firstUpdate()));
-          lab.node("#diagram")
-              .fireEvent(
-                  new KeyEvent(
-                      KeyEvent.KEY_PRESSED, "", "", KeyCode.RIGHT, true, false, false, false));
-        });
+    lab.run(() -> {
+      lab.node("#diagram").requestFocus();
+      lab.viewModel().selection().select(new Selection.Event(firstUpdate()));
+      lab.node("#diagram")
+          .fireEvent(
+              new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.RIGHT, true, false, false, false));
+    });
   }
 
   private boolean saysConcurrent() {
@@ -221,9 +216,8 @@ class OpenQuestionOnScreenTest {
   }
 
   private void untilPhase(Phase phase) {
-    lab.until(
-        () ->
-            lab.viewModel().lessons().viewProperty().get() instanceof View.Playing(_, var progress)
-                && progress.phase() == phase);
+    lab.until(() ->
+        lab.viewModel().lessons().viewProperty().get() instanceof View.Playing(_, var progress)
+            && progress.phase() == phase);
   }
 }

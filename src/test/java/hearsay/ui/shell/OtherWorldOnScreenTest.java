@@ -37,10 +37,9 @@ class OtherWorldOnScreenTest {
   @TempDir private Path directory;
 
   private void until(Phase phase) {
-    lab.until(
-        () ->
-            lab.viewModel().lessons().viewProperty().get() instanceof View.Playing(_, var progress)
-                && progress.phase() == phase);
+    lab.until(() ->
+        lab.viewModel().lessons().viewProperty().get() instanceof View.Playing(_, var progress)
+            && progress.phase() == phase);
   }
 
   @Test
@@ -86,13 +85,12 @@ class OtherWorldOnScreenTest {
     var file = Files.writeString(directory.resolve("on.yaml"), LESSON.replace("claims:", more));
     var lessons = lab.viewModel().lessons();
     answerWrongly(file);
-    lab.until(
-        () -> {
-          if (lab.isShown("#worldShow")) {
-            lessons.next();
-          }
-          return lab.text("#value-n1").equals("5");
-        });
+    lab.until(() -> {
+      if (lab.isShown("#worldShow")) {
+        lessons.next();
+      }
+      return lab.text("#value-n1").equals("5");
+    });
 
     lab.run(lessons::back);
     lab.click("#worldShow");

@@ -62,13 +62,12 @@ class OverlayKeysTest {
   @Test
   void theHelpDoesNotTakeTheFocusFromASearchAboveIt() {
     var keepsFocus =
-        lab.onFx(
-            () -> {
-              lab.window().actions().get("help.title").run();
-              var scene = lab.stage().getScene();
-              CommandPalette.ask(scene, "", _ -> true);
-              return scene.lookup("#commandQuery").equals(scene.getFocusOwner());
-            });
+        lab.onFx(() -> {
+          lab.window().actions().get("help.title").run();
+          var scene = lab.stage().getScene();
+          CommandPalette.ask(scene, "", _ -> true);
+          return scene.lookup("#commandQuery").equals(scene.getFocusOwner());
+        });
 
     assertThat(keepsFocus).isTrue();
   }

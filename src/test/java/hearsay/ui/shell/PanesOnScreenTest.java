@@ -61,19 +61,17 @@ class PanesOnScreenTest {
   @Test
   void aSmallWindowLeavesTheGraphItsRoom() {
     for (var isProjector : List.of(false, true)) {
-      lab.run(
-          () -> {
-            lab.viewModel().appearance().projectorProperty().set(isProjector);
-            lab.stage().setWidth(800);
-            lab.stage().setHeight(600);
-          });
+      lab.run(() -> {
+        lab.viewModel().appearance().projectorProperty().set(isProjector);
+        lab.stage().setWidth(800);
+        lab.stage().setHeight(600);
+      });
       var least = isProjector ? new Point2D(480, 200) : new Point2D(480, 320);
 
-      lab.until(
-          () -> {
-            var graph = (Region) lab.node("#graph");
-            return graph.getWidth() >= least.getX() && graph.getHeight() >= least.getY();
-          });
+      lab.until(() -> {
+        var graph = (Region) lab.node("#graph");
+        return graph.getWidth() >= least.getX() && graph.getHeight() >= least.getY();
+      });
       lab.until(() -> lab.isInside("#livePill") && lab.isInside("#scrubber"));
     }
   }
@@ -112,12 +110,11 @@ class PanesOnScreenTest {
   @Test
   void whatAPartitionWouldCutIsDrawnOnceAndNotOnceForEachLink() {
     var drawn = new CopyOnWriteArrayList<Integer>();
-    lab.run(
-        () ->
-            lab.viewModel()
-                .links()
-                .previewProperty()
-                .subscribe((before, cut) -> drawn.add(cut.size())));
+    lab.run(() ->
+        lab.viewModel()
+            .links()
+            .previewProperty()
+            .subscribe((before, cut) -> drawn.add(cut.size())));
 
     lab.robot().clickOn("#partition");
 
@@ -128,13 +125,12 @@ class PanesOnScreenTest {
   /// As an event: the headless platform gives a drag to what lies under the mouse, others to what
   /// was pressed.
   private void dragBy(String id, double x, double y) {
-    lab.run(
-        () -> {
-          var bounds = lab.node(id).localToScene(lab.node(id).getLayoutBounds());
-          var atX = bounds.getCenterX() + x;
-          var atY = bounds.getCenterY() + y;
-          lab.node(id).fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_DRAGGED, atX, atY));
-        });
+    lab.run(() -> {
+      var bounds = lab.node(id).localToScene(lab.node(id).getLayoutBounds());
+      var atX = bounds.getCenterX() + x;
+      var atY = bounds.getCenterY() + y;
+      lab.node(id).fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_DRAGGED, atX, atY));
+    });
   }
 
   @Test
@@ -156,9 +152,8 @@ class PanesOnScreenTest {
     lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));
     lab.until(() -> !lab.isShown("#graph"));
 
-    lab.run(
-        () ->
-            lab.stage().fireEvent(new WindowEvent(lab.stage(), WindowEvent.WINDOW_CLOSE_REQUEST)));
+    lab.run(() ->
+        lab.stage().fireEvent(new WindowEvent(lab.stage(), WindowEvent.WINDOW_CLOSE_REQUEST)));
 
     lab.until(() -> lab.isInside("#keep"));
     assertThat(lab.onFx(() -> lab.stage().isShowing())).isTrue();

@@ -87,9 +87,8 @@ class PracticeOnScreenTest {
     assertThat(lab.isShown("#box-1:right")).isTrue();
     assertThat(lab.onFx(() -> lab.node("#box-2").getBoundsInParent().getCenterY()))
         .isEqualTo(place.getCenterY());
-    lab.until(
-        () ->
-            lab.viewModel().announcer().lineProperty().get().contains(lab.text("#practiceDetail")));
+    lab.until(() ->
+        lab.viewModel().announcer().lineProperty().get().contains(lab.text("#practiceDetail")));
     lab.run(() -> ((TextField) lab.node("#box-2")).clear());
     enter(ANSWERS.subList(1, ANSWERS.size()));
     untilFocused("#practice-continue");

@@ -45,10 +45,9 @@ class PredictionOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   private void untilAsked() {
-    lab.until(
-        () ->
-            lab.viewModel().lessons().viewProperty().get() instanceof View.Playing(_, var progress)
-                && progress.phase() == Phase.ASKING);
+    lab.until(() ->
+        lab.viewModel().lessons().viewProperty().get() instanceof View.Playing(_, var progress)
+            && progress.phase() == Phase.ASKING);
   }
 
   private void play(Path directory, String lesson) throws IOException {
@@ -113,15 +112,14 @@ class PredictionOnScreenTest {
     assertThat(lab.isShown(".answer-error")).isFalse();
     lab.run(() -> lab.viewModel().lessons().commit());
 
-    lab.until(
-        () ->
-            lab.viewModel()
-                    .verdict()
-                    .verdictProperty()
-                    .get()
-                    .text()
-                    .equals(Convergence.of(lab.now(), Recovery.NONE).wording().text())
-                && !lab.text("#disk-n1").isEmpty());
+    lab.until(() ->
+        lab.viewModel()
+                .verdict()
+                .verdictProperty()
+                .get()
+                .text()
+                .equals(Convergence.of(lab.now(), Recovery.NONE).wording().text())
+            && !lab.text("#disk-n1").isEmpty());
   }
 
   @Test
@@ -152,8 +150,7 @@ class PredictionOnScreenTest {
 
   private boolean isAnyVisible(String selector) {
     return lab.stage().getScene().getRoot().lookupAll(selector).stream()
-        .anyMatch(
-            node ->
-                Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible));
+        .anyMatch(node ->
+            Stream.iterate(node, Objects::nonNull, Node::getParent).allMatch(Node::isVisible));
   }
 }

@@ -235,12 +235,11 @@ class PresenterTest {
     lab.run(() -> Prompts.ask(lab.viewModel(), () -> {}));
     var question = lab.onFx(lab.viewModel().gate().confirmation().questionProperty()::get);
 
-    lab.until(
-        () ->
-            lab.node("#questionText .text") instanceof Text drawn
-                && drawn.getText().equals(question)
-                && lab.isInside("#questionText")
-                && lab.areApart("#questionText", "#restart"));
+    lab.until(() ->
+        lab.node("#questionText .text") instanceof Text drawn
+            && drawn.getText().equals(question)
+            && lab.isInside("#questionText")
+            && lab.areApart("#questionText", "#restart"));
     lab.click("#keep");
     lab.until(() -> !lab.isShown("#question"));
   }
@@ -255,11 +254,10 @@ class PresenterTest {
   }
 
   private void makeSmallest() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(LabSettings.MIN_WIDTH);
-          lab.stage().setHeight(LabSettings.MIN_HEIGHT);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(LabSettings.MIN_WIDTH);
+      lab.stage().setHeight(LabSettings.MIN_HEIGHT);
+    });
     lab.until(() -> lab.node("#bar").getLayoutBounds().getWidth() == LabSettings.MIN_WIDTH);
   }
 }

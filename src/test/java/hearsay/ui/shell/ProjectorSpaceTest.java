@@ -46,12 +46,11 @@ class ProjectorSpaceTest {
     var model = lab.viewModel();
     resize(1366, 768);
     compareCarts();
-    lab.run(
-        () -> {
-          model.operations().arm("n1", new Operation.Add(Item.MILK));
-          model.operations().arm("n2", new Operation.Add(Item.EGGS));
-          model.operations().fireArmed();
-        });
+    lab.run(() -> {
+      model.operations().arm("n1", new Operation.Add(Item.MILK));
+      model.operations().arm("n2", new Operation.Add(Item.EGGS));
+      model.operations().fireArmed();
+    });
     lab.until(() -> lab.now().isAgreed() && !lab.text("#totals").isEmpty());
 
     assertThat(growthOnProjector()).isGreaterThanOrEqualTo(1);
@@ -90,12 +89,11 @@ class ProjectorSpaceTest {
     var model = lab.viewModel();
     resize(1280, 768);
     startCarts(Rule.LWW);
-    lab.run(
-        () -> {
-          model.operations().arm("n1", new Operation.Add(Item.MILK));
-          model.operations().arm("n2", new Operation.Add(Item.EGGS));
-          model.operations().fireArmed();
-        });
+    lab.run(() -> {
+      model.operations().arm("n1", new Operation.Add(Item.MILK));
+      model.operations().arm("n2", new Operation.Add(Item.EGGS));
+      model.operations().fireArmed();
+    });
     lab.until(() -> lab.now().isAgreed() && !lab.text("#totals").isEmpty());
     lab.run(() -> model.links().isolate("n1"));
     lab.until(() -> !model.isBusy());
@@ -118,11 +116,8 @@ class ProjectorSpaceTest {
     lab.robot().moveTo(500, lab.stage().getHeight() - 3);
     lab.click("#projector");
 
-    lab.until(
-        () ->
-            !lab.isShown("#sceneFooter")
-                && lab.isShown("#menuBar")
-                && lab.isShown(".graph .legend"));
+    lab.until(() ->
+        !lab.isShown("#sceneFooter") && lab.isShown("#menuBar") && lab.isShown(".graph .legend"));
   }
 
   private void startCarts(Rule rule) {
@@ -141,11 +136,10 @@ class ProjectorSpaceTest {
   }
 
   private void resize(int width, int height) {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(height);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(height);
+    });
     var scene = lab.stage().getScene();
     lab.until(() -> scene.getWidth() == width && scene.getHeight() == height);
   }
@@ -157,11 +151,10 @@ class ProjectorSpaceTest {
   }
 
   private double cardWidth() {
-    lab.run(
-        () -> {
-          lab.stage().getScene().getRoot().applyCss();
-          lab.stage().getScene().getRoot().layout();
-        });
+    lab.run(() -> {
+      lab.stage().getScene().getRoot().applyCss();
+      lab.stage().getScene().getRoot().layout();
+    });
     lab.center("n1");
     return lab.onFx(() -> lab.node("#node-n1").getLayoutBounds().getWidth());
   }

@@ -47,29 +47,27 @@ class QuestionCardTest {
   @ParameterizedTest
   @CsvSource({"800, 600, false, 1", "800, 600, true, 3", "1366, 768, true, 3"})
   void textAndButtonsAreWholeAndCentred(int width, int height, boolean isProjector, double scale) {
-    lab.run(
-        () -> {
-          var appearance = lab.viewModel().appearance();
-          appearance.setLanguage("de");
-          appearance.projectorProperty().set(isProjector);
-          appearance.scaleProperty().set(scale);
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(height);
-        });
+    lab.run(() -> {
+      var appearance = lab.viewModel().appearance();
+      appearance.setLanguage("de");
+      appearance.projectorProperty().set(isProjector);
+      appearance.scaleProperty().set(scale);
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(height);
+    });
     lab.until(() -> lab.stage().getScene().getWidth() == width);
     ask();
 
-    lab.run(
-        () -> {
-          assertThat(lab.isInside("#question")).isTrue();
-          var card = bounds(lab.node("#question"));
-          assertThat(card.getCenterX()).isBetween(width / 2.0 - 1, width / 2.0 + 1);
-          for (var id : List.of("#questionText", "#restart", "#discard", "#keep")) {
-            var part = (Labeled) lab.node(id);
-            assertThat(((Text) part.lookup(".text")).getText()).isEqualTo(part.getText());
-            assertThat(card.contains(bounds(part))).as(id).isTrue();
-          }
-        });
+    lab.run(() -> {
+      assertThat(lab.isInside("#question")).isTrue();
+      var card = bounds(lab.node("#question"));
+      assertThat(card.getCenterX()).isBetween(width / 2.0 - 1, width / 2.0 + 1);
+      for (var id : List.of("#questionText", "#restart", "#discard", "#keep")) {
+        var part = (Labeled) lab.node(id);
+        assertThat(((Text) part.lookup(".text")).getText()).isEqualTo(part.getText());
+        assertThat(card.contains(bounds(part))).as(id).isTrue();
+      }
+    });
   }
 
   @ParameterizedTest
@@ -118,11 +116,10 @@ class QuestionCardTest {
     untilClosed();
     ask();
 
-    lab.run(
-        () -> {
-          pressWithoutRelease(KeyCode.ESCAPE);
-          pressWithoutRelease(KeyCode.ESCAPE);
-        });
+    lab.run(() -> {
+      pressWithoutRelease(KeyCode.ESCAPE);
+      pressWithoutRelease(KeyCode.ESCAPE);
+    });
 
     untilClosed();
     assertThat(answers).containsExactly("second", "first");
@@ -206,15 +203,14 @@ class QuestionCardTest {
   }
 
   private void ask() {
-    lab.run(
-        () ->
-            confirmation()
-                .ask(
-                    () -> LONG_QUESTION,
-                    FIRST,
-                    () -> answers.add("first"),
-                    SECOND,
-                    () -> answers.add("second")));
+    lab.run(() ->
+        confirmation()
+            .ask(
+                () -> LONG_QUESTION,
+                FIRST,
+                () -> answers.add("first"),
+                SECOND,
+                () -> answers.add("second")));
     untilFocused("keep");
   }
 

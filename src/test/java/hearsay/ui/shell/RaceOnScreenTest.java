@@ -66,10 +66,9 @@ class RaceOnScreenTest {
     lab.run(() -> lab.viewModel().verdict().whyShownProperty().set(true));
     lab.until(() -> lab.isShown(".disc.without-value"));
 
-    lab.until(
-        () ->
-            fill(graphs().getFirst()).equals(colour(GossipStyle.PUSH))
-                && fill(graphs().getLast()).equals(colour(GossipStyle.PULL)));
+    lab.until(() ->
+        fill(graphs().getFirst()).equals(colour(GossipStyle.PUSH))
+            && fill(graphs().getLast()).equals(colour(GossipStyle.PULL)));
   }
 
   @Test

@@ -43,48 +43,45 @@ class RightToLeftOnScreenTest {
 
   @Test
   void everyKindOfControlWrapsAndStartsAtTheRight() {
-    hall.run(
-        () -> {
-          for (Labeled control :
-              List.of(
-                  new Label(),
-                  new Button(),
-                  new ToggleButton(),
-                  new CheckBox(),
-                  new RadioButton(),
-                  new ListCell<>())) {
-            control.setWrapText(true);
-            control.setMaxWidth(Double.MAX_VALUE);
-            for (var text : List.of(LONG, "plain", "cafe\u0301 au lait ".repeat(9), SENTENCE)) {
-              control.setText(text);
-              for (int width : List.of(1, 120, 700)) {
-                layOut(control, width);
-              }
-              var edges = inScene(control);
-              assertThat(drawn(control).map(RightToLeftOnScreenTest::inScene))
-                  .as("%s", control)
-                  .isNotEmpty()
-                  .allMatch(edges::contains);
-            }
-            assertThat(fromTheRight(control))
-                .containsExactly("העדכון", "מגיע", "אל", "n3", ".", "האם", "כולם", "מסכימים", "?");
+    hall.run(() -> {
+      for (Labeled control :
+          List.of(
+              new Label(),
+              new Button(),
+              new ToggleButton(),
+              new CheckBox(),
+              new RadioButton(),
+              new ListCell<>())) {
+        control.setWrapText(true);
+        control.setMaxWidth(Double.MAX_VALUE);
+        for (var text : List.of(LONG, "plain", "cafe\u0301 au lait ".repeat(9), SENTENCE)) {
+          control.setText(text);
+          for (int width : List.of(1, 120, 700)) {
+            layOut(control, width);
           }
-        });
+          var edges = inScene(control);
+          assertThat(drawn(control).map(RightToLeftOnScreenTest::inScene))
+              .as("%s", control)
+              .isNotEmpty()
+              .allMatch(edges::contains);
+        }
+        assertThat(fromTheRight(control))
+            .containsExactly("העדכון", "מגיע", "אל", "n3", ".", "האם", "כולם", "מסכימים", "?");
+      }
+    });
   }
 
   @Test
   void aShortParagraphLiesAtTheRightOfItsColumn() {
-    hall.run(
-        () -> {
-          var label = new Label("שלום");
-          label.setWrapText(true);
+    hall.run(() -> {
+      var label = new Label("שלום");
+      label.setWrapText(true);
 
-          var column = layOut(label, 400);
+      var column = layOut(label, 400);
 
-          assertThat(
-                  inScene(column).getMaxX() - inScene(drawn(label).toList().getFirst()).getMaxX())
-              .isBetween(-1.0, 1.0);
-        });
+      assertThat(inScene(column).getMaxX() - inScene(drawn(label).toList().getFirst()).getMaxX())
+          .isBetween(-1.0, 1.0);
+    });
   }
 
   @Test
@@ -104,25 +101,24 @@ class RightToLeftOnScreenTest {
         split מזרח: אבי | מערב: דנה_2
         """
             .formatted(SENTENCE, LONG);
-    hall.run(
-        () -> {
-          hall.open(story);
-          hall.model().editor().open();
-          hall.model().notes().shownProperty().set(true);
-          hall.model().notes().revealedProperty().set(true);
-          var tip = Tooltips.create();
-          tip.setText(LONG);
-          tip.setWrapText(true);
-          tip.setMaxWidth(200);
-          tip.show(hall.root(), 0, 0);
-          assertThat(drawn(tip.getScene().getRoot())).hasSizeGreaterThan(20);
+    hall.run(() -> {
+      hall.open(story);
+      hall.model().editor().open();
+      hall.model().notes().shownProperty().set(true);
+      hall.model().notes().revealedProperty().set(true);
+      var tip = Tooltips.create();
+      tip.setText(LONG);
+      tip.setWrapText(true);
+      tip.setMaxWidth(200);
+      tip.show(hall.root(), 0, 0);
+      assertThat(drawn(tip.getScene().getRoot())).hasSizeGreaterThan(20);
 
-          for (int press = 0; press < 6; press++) {
-            hall.press(PAGE_DOWN);
-            List.copyOf(Window.getWindows()).forEach(it -> check(it.getScene().getRoot()));
-          }
-          tip.hide();
-        });
+      for (int press = 0; press < 6; press++) {
+        hall.press(PAGE_DOWN);
+        List.copyOf(Window.getWindows()).forEach(it -> check(it.getScene().getRoot()));
+      }
+      tip.hide();
+    });
   }
 
   @Test
@@ -151,45 +147,42 @@ class RightToLeftOnScreenTest {
             .formatted(SENTENCE, LONG);
     var read = LessonFile.read(file, "short.yaml", 1);
     assertThat(read.problems()).isEmpty();
-    hall.run(
-        () -> {
-          hall.model().lessons().start(read.lesson().orElseThrow());
-          hall.settle();
+    hall.run(() -> {
+      hall.model().lessons().start(read.lesson().orElseThrow());
+      hall.settle();
 
-          check(hall.root());
-          assertThat(drawn(hall.root().lookup("#lessonPane")).map(Text::getText))
-              .contains("أبدًا")
-              .filteredOn("מסכימים"::equals)
-              .hasSize(9);
-        });
+      check(hall.root());
+      assertThat(drawn(hall.root().lookup("#lessonPane")).map(Text::getText))
+          .contains("أبدًا")
+          .filteredOn("מסכימים"::equals)
+          .hasSize(9);
+    });
   }
 
   @Test
   void theEditorTakesSuchTextByTypingAndByUndo() {
-    hall.run(
-        () -> {
-          hall.open("n1+1");
-          hall.model().editor().open();
-          hall.settle();
-          var area = (TextArea) hall.root().lookup("#storyText");
-          assertThat(area.isWrapText()).isTrue();
+    hall.run(() -> {
+      hall.open("n1+1");
+      hall.model().editor().open();
+      hall.settle();
+      var area = (TextArea) hall.root().lookup("#storyText");
+      assertThat(area.isWrapText()).isTrue();
 
-          area.replaceText(0, area.getLength(), LONG);
-          hall.model().editor().apply();
-          hall.settle();
-          check(hall.root());
-          assertThat(drawn(hall.root().lookup("#storyStatus")).map(Text::getText))
-              .contains("העדכון");
-          area.deleteText(0, area.getLength());
-          area.appendText("n1+1");
-          while (!area.getText().equals(LONG) && area.isUndoable()) {
-            area.undo();
-            hall.settle();
-          }
+      area.replaceText(0, area.getLength(), LONG);
+      hall.model().editor().apply();
+      hall.settle();
+      check(hall.root());
+      assertThat(drawn(hall.root().lookup("#storyStatus")).map(Text::getText)).contains("העדכון");
+      area.deleteText(0, area.getLength());
+      area.appendText("n1+1");
+      while (!area.getText().equals(LONG) && area.isUndoable()) {
+        area.undo();
+        hall.settle();
+      }
 
-          assertThat(area.getText()).isEqualTo(LONG);
-          assertThat(area.isWrapText()).isFalse();
-        });
+      assertThat(area.getText()).isEqualTo(LONG);
+      assertThat(area.isWrapText()).isFalse();
+    });
   }
 
   private VBox layOut(Labeled control, int width) {

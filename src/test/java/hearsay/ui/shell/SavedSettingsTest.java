@@ -66,11 +66,10 @@ class SavedSettingsTest {
     lab.work().refresh();
     await()
         .pollInSameThread()
-        .until(
-            () -> {
-              lab.pulse(System.nanoTime());
-              return lab.work().get().hasCompleted("last-ticket");
-            });
+        .until(() -> {
+          lab.pulse(System.nanoTime());
+          return lab.work().get().hasCompleted("last-ticket");
+        });
     assertOnlyActivityIsSaved(window);
   }
 
@@ -110,11 +109,10 @@ class SavedSettingsTest {
     lab.start().presets().open(preset);
     await()
         .pollInSameThread()
-        .until(
-            () -> {
-              lab.pulse(System.nanoTime());
-              return !lab.panes().rightProperty().get();
-            });
+        .until(() -> {
+          lab.pulse(System.nanoTime());
+          return !lab.panes().rightProperty().get();
+        });
     assertOnlyActivityIsSaved(window);
 
     lab.panes().showBottomTab(2);

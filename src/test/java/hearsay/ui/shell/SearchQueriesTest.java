@@ -209,12 +209,11 @@ class SearchQueriesTest {
       commands.put(pair.split(" ")[0], pair.split(" ")[1]);
     }
     var softly = new SoftAssertions();
-    labels.forEach(
-        (label, button) ->
-            softly
-                .assertThat(preselected(label).filter(it -> isCommand(it, commands.get(button))))
-                .as("%s (#%s) finds %s", label, button, preselected(label).map(Result::title))
-                .isPresent());
+    labels.forEach((label, button) ->
+        softly
+            .assertThat(preselected(label).filter(it -> isCommand(it, commands.get(button))))
+            .as("%s (#%s) finds %s", label, button, preselected(label).map(Result::title))
+            .isPresent());
     softly.assertAll();
   }
 
@@ -247,9 +246,8 @@ class SearchQueriesTest {
   private void openSearch() {
     lab.run(() -> lab.window().actions().get("palette").run());
     var lesson = LessonLibrary.open().find("three-truths", 1).orElseThrow().lesson().orElseThrow();
-    lab.until(
-        () ->
-            isListed(lesson.title().in(Lessons.language())) && isListed("(The ocean cable fails)"));
+    lab.until(() ->
+        isListed(lesson.title().in(Lessons.language())) && isListed("(The ocean cable fails)"));
   }
 
   private boolean isListed(String text) {
@@ -257,11 +255,10 @@ class SearchQueriesTest {
   }
 
   private Optional<Result> preselected(String query) {
-    return lab.onFx(
-        () -> {
-          ((TextField) lab.node("#commandQuery")).setText(query);
-          return Optional.ofNullable((Result) results().getSelectionModel().getSelectedItem());
-        });
+    return lab.onFx(() -> {
+      ((TextField) lab.node("#commandQuery")).setText(query);
+      return Optional.ofNullable((Result) results().getSelectionModel().getSelectedItem());
+    });
   }
 
   private ListView<?> results() {

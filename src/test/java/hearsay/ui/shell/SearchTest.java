@@ -46,10 +46,9 @@ class SearchTest {
 
     lab.robot().type(KeyCode.ENTER);
 
-    lab.until(
-        () ->
-            lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing playing
-                && playing.lesson().id().equals("cant-have-it-all"));
+    lab.until(() ->
+        lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing playing
+            && playing.lesson().id().equals("cant-have-it-all"));
   }
 
   @Test
@@ -68,10 +67,9 @@ class SearchTest {
     lab.run(() -> lab.window().actions().get("palette").run());
     ListView<?> results = lab.onFx(() -> (ListView<?>) lab.node("#commandResults"));
     var summary = Course.summary("corner");
-    lab.until(
-        () ->
-            results.getItems().stream()
-                .anyMatch(it -> ((ActionSearch.Result) it).summary().equals(summary)));
+    lab.until(() ->
+        results.getItems().stream()
+            .anyMatch(it -> ((ActionSearch.Result) it).summary().equals(summary)));
     lab.run(() -> ((TextField) lab.node("#commandQuery")).setText(title));
     assertThat(lab.onFx(() -> ((ActionSearch.Result) results.getItems().getFirst()).title()))
         .isEqualTo(title);
@@ -86,16 +84,14 @@ class SearchTest {
   })
   void everydayWordsFindCommands(String language, String slow, String damage, String back) {
     var expected = Map.of(slow, "network.faults", damage, "node.crash", back, "command.back");
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().setLanguage(language);
-          var search = search();
-          expected.forEach(
-              (word, key) ->
-                  assertThat(search.find(word))
-                      .as(word)
-                      .anyMatch(result -> result.title().contains(SHELL.text(key))));
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().setLanguage(language);
+      var search = search();
+      expected.forEach((word, key) ->
+          assertThat(search.find(word))
+              .as(word)
+              .anyMatch(result -> result.title().contains(SHELL.text(key))));
+    });
   }
 
   @Test
@@ -121,21 +117,19 @@ class SearchTest {
     var all = lab.onFx(() -> search().find(""));
 
     assertThat(keywords.keySet())
-        .allSatisfy(
-            id ->
-                assertThat(all)
-                    .as(id)
-                    .anyMatch(result -> result.keywords().contains(keywords.getString(id))));
+        .allSatisfy(id ->
+            assertThat(all)
+                .as(id)
+                .anyMatch(result -> result.keywords().contains(keywords.getString(id))));
   }
 
   @Test
   void sceneIsFoundByConceptOrTitle() {
     Map.of("clock skew", "A cart with timestamps", "ocean", "The ocean cable fails")
-        .forEach(
-            (query, title) -> {
-              runBestMatch(query, title);
-              lab.until(() -> lab.viewModel().timeline().run().scene().title().equals(title));
-            });
+        .forEach((query, title) -> {
+          runBestMatch(query, title);
+          lab.until(() -> lab.viewModel().timeline().run().scene().title().equals(title));
+        });
   }
 
   @Test
@@ -148,11 +142,10 @@ class SearchTest {
 
     runBestMatch("tcp", "TCP");
 
-    lab.until(
-        () ->
-            lab.isShown(".right-pane")
-                && lab.node(".right-pane").lookupAll("*").stream()
-                    .anyMatch(it -> it instanceof Text text && text.getText().contains(port)));
+    lab.until(() ->
+        lab.isShown(".right-pane")
+            && lab.node(".right-pane").lookupAll("*").stream()
+                .anyMatch(it -> it instanceof Text text && text.getText().contains(port)));
   }
 
   @Test
@@ -166,16 +159,14 @@ class SearchTest {
 
   /// Types a query, and runs the first result once its title contains `expected`.
   private void runBestMatch(String query, String expected) {
-    lab.run(
-        () -> {
-          lab.window().actions().get("palette").run();
-          ((TextField) lab.node("#commandQuery")).setText(query);
-        });
+    lab.run(() -> {
+      lab.window().actions().get("palette").run();
+      ((TextField) lab.node("#commandQuery")).setText(query);
+    });
     ListView<?> results = lab.onFx(() -> (ListView<?>) lab.node("#commandResults"));
-    lab.until(
-        () ->
-            results.getSelectionModel().getSelectedItem() instanceof ActionSearch.Result best
-                && best.title().contains(expected));
+    lab.until(() ->
+        results.getSelectionModel().getSelectedItem() instanceof ActionSearch.Result best
+            && best.title().contains(expected));
     lab.robot().type(KeyCode.ENTER);
   }
 

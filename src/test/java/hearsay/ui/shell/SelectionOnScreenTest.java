@@ -56,10 +56,9 @@ class SelectionOnScreenTest {
     lab.until(() -> selection() instanceof Selection.Frame);
     var selected = (Selection.Frame) selection();
     assertThat(selected.link()).isEqualTo(flight.link());
-    lab.until(
-        () ->
-            inspected().contains(INSPECTOR.text("wire"))
-                && inspected().contains(INSPECTOR.text("bytes")));
+    lab.until(() ->
+        inspected().contains(INSPECTOR.text("wire"))
+            && inspected().contains(INSPECTOR.text("bytes")));
     assertThat(inspected())
         .anyMatch(text -> text.matches(INSPECTOR.pattern("wire.due", ANY)))
         .contains(INSPECTOR.text("parts"));
@@ -72,13 +71,12 @@ class SelectionOnScreenTest {
 
     lab.robot().moveTo("#rule").press(MouseButton.PRIMARY).release(MouseButton.PRIMARY);
 
-    lab.until(
-        () ->
-            Window.getWindows().stream()
-                .filter(ContextMenu.class::isInstance)
-                .map(menu -> ((ContextMenu) menu).getSkin().getNode())
-                .map(menu -> menu.localToScreen(menu.getLayoutBounds()))
-                .anyMatch(menu -> menu.getMaxX() <= lab.stage().getWidth() + 1));
+    lab.until(() ->
+        Window.getWindows().stream()
+            .filter(ContextMenu.class::isInstance)
+            .map(menu -> ((ContextMenu) menu).getSkin().getNode())
+            .map(menu -> menu.localToScreen(menu.getLayoutBounds()))
+            .anyMatch(menu -> menu.getMaxX() <= lab.stage().getWidth() + 1));
   }
 
   @Test
@@ -93,34 +91,29 @@ class SelectionOnScreenTest {
 
     lab.robot().moveTo(lab.onFx(submenu::getStyleableNode));
 
-    lab.until(
-        () ->
-            Window.getWindows().stream()
-                .anyMatch(
-                    window ->
-                        window instanceof ContextMenu opened
-                            && menu.equals(opened.getOwnerWindow())
-                            && opened.getAnchorX() < menu.getAnchorX()));
+    lab.until(() ->
+        Window.getWindows().stream()
+            .anyMatch(window ->
+                window instanceof ContextMenu opened
+                    && menu.equals(opened.getOwnerWindow())
+                    && opened.getAnchorX() < menu.getAnchorX()));
     lab.run(menu::hide);
   }
 
   @Test
   void aPlusThatIsPointedAtSaysWhoWillHearItFromWhom() {
     lab.run(() -> lab.viewModel().selection().treeShownProperty().set(true));
-    lab.run(
-        () ->
-            lab.viewModel().links().cut(Set.of(LINK, new Link("n1", "n3"), new Link("n1", "n4"))));
+    lab.run(() ->
+        lab.viewModel().links().cut(Set.of(LINK, new Link("n1", "n3"), new Link("n1", "n4"))));
     lab.until(() -> lab.severed().size() == 6);
 
     // The pointer may have been there since the last test.
     lab.robot().moveTo("#minus-n1").moveTo("#plus-n1");
 
-    lab.until(
-        () ->
-            lab.text("#graph-tip")
-                .equals(
-                    GRAPH.text(
-                        "ways.only", "n1", "n5", EVENT.text("list.and", "n2, n3", "n4"), 3)));
+    lab.until(() ->
+        lab.text("#graph-tip")
+            .equals(
+                GRAPH.text("ways.only", "n1", "n5", EVENT.text("list.and", "n2, n3", "n4"), 3)));
     lab.robot().moveTo("#minus-n1");
     lab.until(() -> !lab.isShown("#graph-tip"));
     lab.run(() -> lab.viewModel().selection().treeShownProperty().set(false));
@@ -185,10 +178,8 @@ class SelectionOnScreenTest {
     var flight = clickedNewsHalfway();
     var place = place(flight);
     lab.robot().moveTo(place);
-    lab.until(
-        () ->
-            lab.isShown("#graph-tip")
-                && lab.text("#graph-tip").equals(GRAPH.text("click.message")));
+    lab.until(() ->
+        lab.isShown("#graph-tip") && lab.text("#graph-tip").equals(GRAPH.text("click.message")));
 
     lab.click(place);
 
@@ -232,18 +223,17 @@ class SelectionOnScreenTest {
     var time = lab.viewModel().cluster().time();
     var clock = lab.viewModel().cluster().clock();
     time.pause();
-    lab.until(
-        () -> {
-          if (!clock.isStopped()) {
-            return false;
-          }
-          var isThere = onTheWay(isMeant).isPresent();
-          if (!isThere) {
-            clock.at(clock.nowNanos() + clock.hopClusterNanos() / 40, time::pause);
-            time.resume();
-          }
-          return isThere;
-        });
+    lab.until(() -> {
+      if (!clock.isStopped()) {
+        return false;
+      }
+      var isThere = onTheWay(isMeant).isPresent();
+      if (!isThere) {
+        clock.at(clock.nowNanos() + clock.hopClusterNanos() / 40, time::pause);
+        time.resume();
+      }
+      return isThere;
+    });
     var paused = lab.viewModel().cluster().journal().end();
     lab.untilSnapshot(now -> now.isPaused() && now.position() >= paused);
     return lab.onFx(() -> onTheWay(isMeant).orElseThrow());
@@ -272,12 +262,11 @@ class SelectionOnScreenTest {
   /// On the screen, once it stands still.
   private Box card(String node) {
     lab.center(node);
-    return lab.onFx(
-        () -> {
-          var card = lab.node("#node-" + node);
-          var bounds = card.localToScreen(card.getLayoutBounds());
-          return new Box(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());
-        });
+    return lab.onFx(() -> {
+      var card = lab.node("#node-" + node);
+      var bounds = card.localToScreen(card.getLayoutBounds());
+      return new Box(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());
+    });
   }
 
   private List<String> inspected() {

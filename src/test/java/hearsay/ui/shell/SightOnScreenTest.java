@@ -51,35 +51,34 @@ class SightOnScreenTest {
 
   /// The headless robot has no wheel.
   private void turnWheel(Point2D onScreen, double pixels) {
-    lab.run(
-        () -> {
-          var graph = lab.node("#graph");
-          var at = graph.localToScene(graph.screenToLocal(onScreen));
-          Event.fireEvent(
-              graph,
-              new ScrollEvent(
-                  ScrollEvent.SCROLL,
-                  at.getX(),
-                  at.getY(),
-                  onScreen.getX(),
-                  onScreen.getY(),
-                  false,
-                  false,
-                  false,
-                  false,
-                  false,
-                  false,
-                  0,
-                  pixels,
-                  0,
-                  pixels,
-                  ScrollEvent.HorizontalTextScrollUnits.NONE,
-                  0,
-                  ScrollEvent.VerticalTextScrollUnits.NONE,
-                  0,
-                  0,
-                  new PickResult(graph, at.getX(), at.getY())));
-        });
+    lab.run(() -> {
+      var graph = lab.node("#graph");
+      var at = graph.localToScene(graph.screenToLocal(onScreen));
+      Event.fireEvent(
+          graph,
+          new ScrollEvent(
+              ScrollEvent.SCROLL,
+              at.getX(),
+              at.getY(),
+              onScreen.getX(),
+              onScreen.getY(),
+              false,
+              false,
+              false,
+              false,
+              false,
+              false,
+              0,
+              pixels,
+              0,
+              pixels,
+              ScrollEvent.HorizontalTextScrollUnits.NONE,
+              0,
+              ScrollEvent.VerticalTextScrollUnits.NONE,
+              0,
+              0,
+              new PickResult(graph, at.getX(), at.getY())));
+    });
   }
 
   @Test

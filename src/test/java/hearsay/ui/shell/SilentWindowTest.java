@@ -55,12 +55,11 @@ class SilentWindowTest {
     lab.run(() -> lab.viewModel().pulses().add(_ -> updates.incrementAndGet()));
     lab.until(() -> updates.get() > 0);
 
-    lab.run(
-        () -> {
-          lab.viewModel().operations().operate("n1", 1);
-          lab.window().actions().get("file.quit").run();
-          updates.set(0);
-        });
+    lab.run(() -> {
+      lab.viewModel().operations().operate("n1", 1);
+      lab.window().actions().get("file.quit").run();
+      updates.set(0);
+    });
     awaitFrames();
 
     assertThat(lab.onFx(lab.stage()::isShowing)).isFalse();
@@ -77,19 +76,17 @@ class SilentWindowTest {
       lab.run(() -> lab.window().actions().get(dialog).run());
     }
     switchLanguagesAndThemes();
-    lab.run(
-        () ->
-            List.copyOf(Window.getWindows()).stream()
-                .filter(window -> !window.equals(lab.stage()))
-                .forEach(Window::hide));
+    lab.run(() ->
+        List.copyOf(Window.getWindows()).stream()
+            .filter(window -> !window.equals(lab.stage()))
+            .forEach(Window::hide));
     switchLanguagesAndThemes();
-    lab.run(
-        () -> {
-          appearance.setLanguage("de");
-          appearance.darkProperty().set(!appearance.darkProperty().get());
-          lab.viewModel().links().isolate("n1"); // the next frame has to lay out the graph again
-          lab.window().actions().get("file.quit").run();
-        });
+    lab.run(() -> {
+      appearance.setLanguage("de");
+      appearance.darkProperty().set(!appearance.darkProperty().get());
+      lab.viewModel().links().isolate("n1"); // the next frame has to lay out the graph again
+      lab.window().actions().get("file.quit").run();
+    });
     switchLanguagesAndThemes();
 
     assertThat(warnings).isEmpty();

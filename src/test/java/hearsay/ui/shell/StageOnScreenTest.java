@@ -29,11 +29,10 @@ class StageOnScreenTest {
 
     for (var view : List.of(StageView.DIAGRAM, StageView.BOTH, StageView.GRAPH)) {
       show(view);
-      lab.until(
-          () ->
-              lab.isInside("#graph") == view.hasGraph()
-                  && lab.isInside("#diagram") == view.hasDiagram()
-                  && lab.isInside("#words"));
+      lab.until(() ->
+          lab.isInside("#graph") == view.hasGraph()
+              && lab.isInside("#diagram") == view.hasDiagram()
+              && lab.isInside("#words"));
       assertThat(lab.isShown("#timeline") || lab.isShown("#rightPane")).isFalse();
     }
   }
@@ -102,15 +101,14 @@ class StageOnScreenTest {
   void theControlsFitOneRowBesideTheGraphInGerman() {
     var model = lab.viewModel();
     lab.increment();
-    lab.run(
-        () -> {
-          lab.stage().setWidth(1000);
-          lab.stage().setHeight(700);
-          model.appearance().setLanguage("de");
-          model.appearance().projectorProperty().set(true);
-          model.panes().diagramLabelsProperty().set(EventLabels.DETAIL);
-          model.selection().showCausality(lab.now().position() - 1);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(1000);
+      lab.stage().setHeight(700);
+      model.appearance().setLanguage("de");
+      model.appearance().projectorProperty().set(true);
+      model.panes().diagramLabelsProperty().set(EventLabels.DETAIL);
+      model.selection().showCausality(lab.now().position() - 1);
+    });
     show(StageView.BOTH);
 
     lab.until(() -> lab.isInside("#diagramLightsOff") && lab.isInside("#diagramMore"));

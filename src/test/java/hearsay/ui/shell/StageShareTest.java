@@ -117,19 +117,18 @@ class StageShareTest {
   /// Checks the stage on every screen and in every view, and returns its bounds.
   private Map<String, Bounds> measure() {
     var stages = new LinkedHashMap<String, Bounds>();
-    lab.run(
-        () -> {
-          for (var screen : SCREENS) {
-            for (var view : StageView.values()) {
-              lab.viewModel().appearance().stageProperty().set(view);
-              layOut(screen[0], screen[1]);
-              var name = "%s at %d×%d".formatted(view, screen[0], screen[1]);
-              stages.put(name, bounds("#stage"));
-              check(name, LEAST_SHARE * screen[1]);
-            }
-          }
-          lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
-        });
+    lab.run(() -> {
+      for (var screen : SCREENS) {
+        for (var view : StageView.values()) {
+          lab.viewModel().appearance().stageProperty().set(view);
+          layOut(screen[0], screen[1]);
+          var name = "%s at %d×%d".formatted(view, screen[0], screen[1]);
+          stages.put(name, bounds("#stage"));
+          check(name, LEAST_SHARE * screen[1]);
+        }
+      }
+      lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
+    });
     return stages;
   }
 

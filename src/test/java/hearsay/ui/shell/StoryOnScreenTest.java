@@ -182,14 +182,13 @@ class StoryOnScreenTest {
   private void untilSteps(int count) {
     var steps = STEPS.stream().limit(count).map(step -> step.replace(">", " > "));
     var expected = Stream.concat(opening.stream(), steps).toList();
-    lab.until(
-        () ->
-            ((Pane) lab.node("#steps"))
-                .getChildren().stream()
-                    .filter(chip -> chip.getStyleClass().contains("taken"))
-                    .map(chip -> ((Label) chip).getText())
-                    .toList()
-                    .equals(expected));
+    lab.until(() ->
+        ((Pane) lab.node("#steps"))
+            .getChildren().stream()
+                .filter(chip -> chip.getStyleClass().contains("taken"))
+                .map(chip -> ((Label) chip).getText())
+                .toList()
+                .equals(expected));
   }
 
   private void untilValues(String... values) {

@@ -45,28 +45,25 @@ class StoryQuestionOnScreenTest {
   @MethodSource("answers")
   void theAnswerIsHiddenFromTheStepBeforeTheQuestionUntilTheNextPress(
       String story, int steps, String answer) {
-    hall.run(
-        () -> {
-          open(story);
-          checkConcealment(steps, answer);
-        });
+    hall.run(() -> {
+      open(story);
+      checkConcealment(steps, answer);
+    });
   }
 
   @Test
   void theOtherSideOfAComparisonAndThePanesHideItToo() {
-    hall.run(
-        () -> {
-          open(PARTITION);
-          hall.model().choice().askFor(TwinVariant.of(Rule.VERSIONED));
-          hall.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
-          hall.settle();
-          double height = hall.bounds("#stage").getHeight();
-          checkConcealment(3, TOTAL);
-          assertThat(
-                  hall.model().twin().shownProperty().get().presentation().hides(Concealed.STATUS))
-              .isTrue();
-          assertThat(hall.bounds("#stage").getHeight()).isEqualTo(height);
-        });
+    hall.run(() -> {
+      open(PARTITION);
+      hall.model().choice().askFor(TwinVariant.of(Rule.VERSIONED));
+      hall.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
+      hall.settle();
+      double height = hall.bounds("#stage").getHeight();
+      checkConcealment(3, TOTAL);
+      assertThat(hall.model().twin().shownProperty().get().presentation().hides(Concealed.STATUS))
+          .isTrue();
+      assertThat(hall.bounds("#stage").getHeight()).isEqualTo(height);
+    });
   }
 
   /// The step after the question changes no value.

@@ -55,18 +55,17 @@ class ToolbarTest {
   @Test
   void atMostTwentyControlsAreAboveTheStage() {
 
-    inEveryMode(
-        mode -> {
-          for (var isProjector : List.of(true, false)) {
-            appearance().projectorProperty().set(isProjector);
-            layOut();
-            double stageTop = bounds(lab.node("#graph")).getMinY();
-            var above = controls(root()).filter(it -> bounds(it).getMaxY() <= stageTop);
-            assertThat(above)
-                .as(mode)
-                .hasSizeBetween(isProjector ? 0 : 10, isProjector ? 1 : MAX_CONTROLS);
-          }
-        });
+    inEveryMode(mode -> {
+      for (var isProjector : List.of(true, false)) {
+        appearance().projectorProperty().set(isProjector);
+        layOut();
+        double stageTop = bounds(lab.node("#graph")).getMinY();
+        var above = controls(root()).filter(it -> bounds(it).getMaxY() <= stageTop);
+        assertThat(above)
+            .as(mode)
+            .hasSizeBetween(isProjector ? 0 : 10, isProjector ? 1 : MAX_CONTROLS);
+      }
+    });
   }
 
   @Test
@@ -75,10 +74,9 @@ class ToolbarTest {
     lab.until(lab.viewModel().lessons()::isPlaying);
 
     var items =
-        lab.onFx(
-            () ->
-                ((MenuBar) lab.node("#menuBar"))
-                    .getMenus().stream().flatMap(ToolbarTest::open).toList());
+        lab.onFx(() ->
+            ((MenuBar) lab.node("#menuBar"))
+                .getMenus().stream().flatMap(ToolbarTest::open).toList());
 
     assertThat(items)
         .filteredOn(item -> item.getText().startsWith(SHELL.text("story.edit")))
@@ -88,28 +86,26 @@ class ToolbarTest {
 
   @Test
   void theSearchFindsEveryMenuItem() {
-    inEveryMode(
-        mode -> {
-          var menus = ((MenuBar) lab.node("#menuBar")).getMenus();
-          var found =
-              new ActionSearch(lab.window().actions())
-                  .find("").stream().map(it -> ActionMenus.item(it.action()).getText()).toList();
-          assertThat(menus.stream().flatMap(ToolbarTest::leaves))
-              .as(mode)
-              .containsExactlyInAnyOrderElementsOf(found);
-          assertThat(controls(lab.node("#bar"))).as(mode).allMatch(Node::isFocusTraversable);
-        });
+    inEveryMode(mode -> {
+      var menus = ((MenuBar) lab.node("#menuBar")).getMenus();
+      var found =
+          new ActionSearch(lab.window().actions())
+              .find("").stream().map(it -> ActionMenus.item(it.action()).getText()).toList();
+      assertThat(menus.stream().flatMap(ToolbarTest::leaves))
+          .as(mode)
+          .containsExactlyInAnyOrderElementsOf(found);
+      assertThat(controls(lab.node("#bar"))).as(mode).allMatch(Node::isFocusTraversable);
+    });
   }
 
   @ParameterizedTest
   @CsvSource({"1024, 12", "1366, 14"})
   void oneRowFitsAProjectorAndNoControlMoves(int width, int smallestFont) {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(768);
-          appearance().projectorProperty().set(true);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(768);
+      appearance().projectorProperty().set(true);
+    });
     lab.until(() -> root().getLayoutBounds().getWidth() == width);
     lab.showControls();
     for (var language : Language.ALL) {
@@ -198,14 +194,13 @@ class ToolbarTest {
   }
 
   private void untilChosen(StageView view, String segment) {
-    lab.until(
-        () ->
-            appearance().stageProperty().get() == view
-                && controls(lab.node("#stageSwitch"))
-                    .filter(it -> ((ToggleButton) it).isSelected())
-                    .map(Node::getId)
-                    .toList()
-                    .equals(List.of(segment)));
+    lab.until(() ->
+        appearance().stageProperty().get() == view
+            && controls(lab.node("#stageSwitch"))
+                .filter(it -> ((ToggleButton) it).isSelected())
+                .map(Node::getId)
+                .toList()
+                .equals(List.of(segment)));
   }
 
   /// Runs a check on the JavaFX thread in each mode, without the details.
@@ -244,12 +239,11 @@ class ToolbarTest {
   }
 
   private void settle() {
-    lab.until(
-        () -> {
-          boolean wasBusy = lab.viewModel().isBusy();
-          lab.viewModel().pulse(System.nanoTime());
-          return !wasBusy;
-        });
+    lab.until(() -> {
+      boolean wasBusy = lab.viewModel().isBusy();
+      lab.viewModel().pulse(System.nanoTime());
+      return !wasBusy;
+    });
   }
 
   private Map<String, List<Double>> places() {

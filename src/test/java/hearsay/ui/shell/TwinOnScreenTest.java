@@ -72,12 +72,11 @@ class TwinOnScreenTest {
     assertThat(lab.text("#twinHere")).isEqualTo(LAB.text("rule.pn"));
     assertThat(lab.text("#twinThere")).isEqualTo(LAB.text("rule.versioned"));
 
-    lab.run(
-        () -> {
-          lab.viewModel().links().isolate("n1");
-          lab.viewModel().operations().operate("n1", 1);
-          lab.viewModel().operations().operate("n2", 1);
-        });
+    lab.run(() -> {
+      lab.viewModel().links().isolate("n1");
+      lab.viewModel().operations().operate("n1", 1);
+      lab.viewModel().operations().operate("n2", 1);
+    });
     lab.until(() -> there().cutLinks().contains(new Link("n1", "n2")));
     lab.until(() -> there().operations().value().longValueExact() == 2);
     lab.run(() -> twin().links().healAll());
@@ -94,15 +93,14 @@ class TwinOnScreenTest {
     lab.run(() -> lab.stage().setWidth(1_281));
     lab.run(() -> twin().verdict().whyShownProperty().set(true));
 
-    lab.until(
-        () ->
-            lab.isShown("#twin #whyPanel")
-                && lab.stage().getScene().getRoot().lookupAll("*").stream()
-                        .filter(GraphView.class::isInstance)
-                        .map(Node::getLayoutBounds)
-                        .distinct()
-                        .count()
-                    == 1);
+    lab.until(() ->
+        lab.isShown("#twin #whyPanel")
+            && lab.stage().getScene().getRoot().lookupAll("*").stream()
+                    .filter(GraphView.class::isInstance)
+                    .map(Node::getLayoutBounds)
+                    .distinct()
+                    .count()
+                == 1);
   }
 
   @Test
@@ -116,14 +114,13 @@ class TwinOnScreenTest {
     lab.run(() -> twin().operations().operate("n2", 1));
     lab.until(() -> there().operations().value().longValueExact() == 2);
     lab.run(() -> twin().pace().togglePause());
-    lab.until(
-        () ->
-            twin()
-                .verdict()
-                .verdictProperty()
-                .get()
-                .text()
-                .matches(VERDICT.pattern("wrong", ANY, ANY)));
+    lab.until(() ->
+        twin()
+            .verdict()
+            .verdictProperty()
+            .get()
+            .text()
+            .matches(VERDICT.pattern("wrong", ANY, ANY)));
     lab.until(() -> !lab.stage().getScene().getRoot().isNeedsLayout());
 
     assertThat(lab.onFx(graph::getLayoutBounds)).isEqualTo(before);
@@ -212,13 +209,12 @@ class TwinOnScreenTest {
   void whatIsClickedAndCutOnEitherSideWhileBothRestartIsDoneOnBoth() {
     var before = twin();
 
-    lab.run(
-        () -> {
-          lab.viewModel().choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
-          lab.viewModel().operations().operate("n1", 1);
-          before.operations().operate("n1", 2);
-          lab.viewModel().links().isolate("n5");
-        });
+    lab.run(() -> {
+      lab.viewModel().choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
+      lab.viewModel().operations().operate("n1", 1);
+      before.operations().operate("n1", 2);
+      lab.viewModel().links().isolate("n5");
+    });
 
     lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
     var cut = new Link("n5", "n1");
@@ -230,12 +226,11 @@ class TwinOnScreenTest {
 
   @Test
   void theSignOfAPauseCoversNoHeading() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(800);
-          lab.viewModel().appearance().projectorProperty().set(true);
-          lab.viewModel().pace().togglePause();
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(800);
+      lab.viewModel().appearance().projectorProperty().set(true);
+      lab.viewModel().pace().togglePause();
+    });
 
     lab.until(() -> lab.isShown("#paused") && lab.areApart("#paused", "#twinHere .text"));
   }
@@ -253,12 +248,11 @@ class TwinOnScreenTest {
   @Test
   void faultsAreOfTheSideOnWhichALinkIsSelectedAndMakeWayWhereTwoHaveNoRoom() {
     lab.fillScreen();
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
-          lab.viewModel().panes().rightProperty().set(true);
-          twin().selection().selectionProperty().set(new Selection.Direction(new Link("n2", "n3")));
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
+      lab.viewModel().panes().rightProperty().set(true);
+      twin().selection().selectionProperty().set(new Selection.Direction(new Link("n2", "n3")));
+    });
     lab.until(() -> lab.isShown("#tab-faults"));
     lab.click("#tab-faults");
     lab.until(() -> lab.text("#faultySide").equals(LAB.text("rule.versioned")));
@@ -273,11 +267,10 @@ class TwinOnScreenTest {
     lab.run(() -> lab.viewModel().twin().end());
     var twin = lab.viewModel().twin();
     var ring =
-        lab.onFx(
-            () ->
-                twin.variants().stream()
-                    .filter(its -> twin.label(its).equals(LAB.text("topology.ring")))
-                    .findAny());
+        lab.onFx(() ->
+            twin.variants().stream()
+                .filter(its -> twin.label(its).equals(LAB.text("topology.ring")))
+                .findAny());
     lab.run(() -> lab.viewModel().choice().askFor(ring.orElseThrow()));
     lab.until(
         () -> lab.isShown("#twin") && lab.text("#twinThere").equals(LAB.text("topology.ring")));
@@ -327,11 +320,10 @@ class TwinOnScreenTest {
     var said = new CompletableFuture<String>();
     var captions = lab.viewModel().captions().currentProperty();
 
-    lab.run(
-        () ->
-            lab.viewModel()
-                .sessions()
-                .save(directory.resolve("two"), file -> said.complete(captions.get().text())));
+    lab.run(() ->
+        lab.viewModel()
+            .sessions()
+            .save(directory.resolve("two"), file -> said.complete(captions.get().text())));
 
     lab.until(said::isDone);
     assertThat(said.join()).matches(LAB.pattern("session.left", ANY));

@@ -40,14 +40,13 @@ class ValuesOnCardsTest {
   })
   void everyValueIsWhole(
       String kind, DetailLevel level, boolean isProjector, int width, int height, double zoom) {
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().levelProperty().set(level);
-          lab.viewModel().appearance().projectorProperty().set(isProjector);
-          lab.viewModel().appearance().scaleProperty().set(zoom);
-          lab.stage().setWidth(width);
-          lab.stage().setHeight(height);
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().levelProperty().set(level);
+      lab.viewModel().appearance().projectorProperty().set(isProjector);
+      lab.viewModel().appearance().scaleProperty().set(zoom);
+      lab.stage().setWidth(width);
+      lab.stage().setHeight(height);
+    });
     lab.until(
         () -> lab.stage().getScene().getWidth() <= width && card().getStyleClass().contains(kind));
     var cutShort = new ArrayList<Long>();

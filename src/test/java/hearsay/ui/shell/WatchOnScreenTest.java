@@ -33,11 +33,10 @@ class WatchOnScreenTest {
 
   @BeforeEach
   void useLaptop() {
-    lab.run(
-        () -> {
-          lab.stage().setWidth(1366);
-          lab.stage().setHeight(768);
-        });
+    lab.run(() -> {
+      lab.stage().setWidth(1366);
+      lab.stage().setHeight(768);
+    });
   }
 
   private Study study() {
@@ -56,10 +55,8 @@ class WatchOnScreenTest {
   private void next() {
     var before = lab.onFx(() -> lab.viewModel().presentation().get().press());
     lab.run(() -> ((Button) lab.node("#sceneNext")).fire());
-    lab.until(
-        () ->
-            !lab.viewModel().presentation().get().press().equals(before)
-                && !lab.viewModel().isBusy());
+    lab.until(() ->
+        !lab.viewModel().presentation().get().press().equals(before) && !lab.viewModel().isBusy());
   }
 
   private void goToQuestion() {
@@ -91,19 +88,18 @@ class WatchOnScreenTest {
     next();
 
     var area = bounds("#choices");
-    lab.run(
-        () -> {
-          var texts =
-              lab.node("#explanations").lookupAll(".story-words").stream()
-                  .map(it -> (ShapedText) it.getParent())
-                  .toList();
-          assertThat(texts)
-              .hasSize(4)
-              .allMatch(it -> area.contains(it.localToScene(it.box())))
-              .allMatch(it -> it.face().getFont().getSize() >= 15)
-              .anyMatch(it -> it.text().contains(QUESTION.text("pick.wrong") + " · B"))
-              .anyMatch(it -> it.text().contains(QUESTION.text("pick.answer") + " · C"));
-        });
+    lab.run(() -> {
+      var texts =
+          lab.node("#explanations").lookupAll(".story-words").stream()
+              .map(it -> (ShapedText) it.getParent())
+              .toList();
+      assertThat(texts)
+          .hasSize(4)
+          .allMatch(it -> area.contains(it.localToScene(it.box())))
+          .allMatch(it -> it.face().getFont().getSize() >= 15)
+          .anyMatch(it -> it.text().contains(QUESTION.text("pick.wrong") + " · B"))
+          .anyMatch(it -> it.text().contains(QUESTION.text("pick.answer") + " · C"));
+    });
     assertThat(bounds("#stage")).isEqualTo(stage);
   }
 
@@ -132,16 +128,15 @@ class WatchOnScreenTest {
   void aDoubleClickIsOnePress() {
     watch(TOPIC);
 
-    lab.run(
-        () -> {
-          var button = lab.node("#sceneNext");
-          var middle = button.localToScene(button.getLayoutBounds());
-          for (int click = 0; click < 2; click++) {
-            for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
-              button.fireEvent(LabOnScreen.mouse(type, middle.getCenterX(), middle.getCenterY()));
-            }
-          }
-        });
+    lab.run(() -> {
+      var button = lab.node("#sceneNext");
+      var middle = button.localToScene(button.getLayoutBounds());
+      for (int click = 0; click < 2; click++) {
+        for (var type : List.of(MouseEvent.MOUSE_PRESSED, MouseEvent.MOUSE_RELEASED)) {
+          button.fireEvent(LabOnScreen.mouse(type, middle.getCenterX(), middle.getCenterY()));
+        }
+      }
+    });
 
     lab.until(() -> !lab.viewModel().isBusy());
     assertThat(lab.onFx(this::press)).isEqualTo(1);

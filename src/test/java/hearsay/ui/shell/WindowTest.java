@@ -70,14 +70,11 @@ class WindowTest {
   void noticesLeaveTheGraphItsRoom() {
     double height = lab.onFx(() -> graphHeight());
 
-    lab.run(
-        () -> {
-          for (int count = 0; count < Notices.MAX_NOTICES; count++) {
-            lab.viewModel()
-                .notices()
-                .add(Notice.warning("a long story, ".repeat(20) + count, "Wait."));
-          }
-        });
+    lab.run(() -> {
+      for (int count = 0; count < Notices.MAX_NOTICES; count++) {
+        lab.viewModel().notices().add(Notice.warning("a long story, ".repeat(20) + count, "Wait."));
+      }
+    });
     lab.until(() -> lab.isShown("#dismiss"));
 
     assertThat(lab.onFx(() -> graphHeight())).isEqualTo(height);
@@ -102,10 +99,8 @@ class WindowTest {
     lab.click("#why");
     lab.until(() -> lab.isShown("#whyPanel"));
 
-    lab.until(
-        () ->
-            LabOnScreen.NODES.stream()
-                .allMatch(node -> lab.areApart("#whyPanel", "#node-" + node)));
+    lab.until(() ->
+        LabOnScreen.NODES.stream().allMatch(node -> lab.areApart("#whyPanel", "#node-" + node)));
     assertThat(lab.onFx(() -> lab.node("#pill").localToScene(0, 0))).isEqualTo(bar);
   }
 
@@ -132,11 +127,10 @@ class WindowTest {
   @Test
   void partZeroLosesOneOfTwoConcurrentIncrementsAndTheVerdictNamesIt() {
     lab.increment();
-    lab.run(
-        () -> {
-          var choice = lab.viewModel().choice();
-          Prompts.ask(lab.viewModel(), () -> choice.askFor(Rule.VERSIONED));
-        });
+    lab.run(() -> {
+      var choice = lab.viewModel().choice();
+      Prompts.ask(lab.viewModel(), () -> choice.askFor(Rule.VERSIONED));
+    });
     lab.until(() -> lab.node("#keep").isFocused());
     // From the last answer Tab leads to the first.
     lab.robot().type(KeyCode.TAB).type(KeyCode.SPACE);
@@ -195,10 +189,9 @@ class WindowTest {
   void spacePausesWhateverHasTheFocus() {
     lab.click("#plus-n1");
     lab.untilSnapshot(now -> now.operations().increments().intValue() == 1);
-    lab.run(
-        () -> {
-          lab.stage().getScene().lookup("#plus-n1").requestFocus();
-        });
+    lab.run(() -> {
+      lab.stage().getScene().lookup("#plus-n1").requestFocus();
+    });
 
     lab.robot().type(KeyCode.SPACE);
 
@@ -237,13 +230,12 @@ class WindowTest {
   void aNarrowWindowKeepsWhatATeacherNeedsMost() {
     for (var level : DetailLevel.values()) {
       for (var isProjector : List.of(false, true)) {
-        lab.run(
-            () -> {
-              lab.viewModel().appearance().levelProperty().set(level);
-              lab.viewModel().appearance().projectorProperty().set(isProjector);
-              lab.stage().setWidth(800);
-              lab.stage().setHeight(600);
-            });
+        lab.run(() -> {
+          lab.viewModel().appearance().levelProperty().set(level);
+          lab.viewModel().appearance().projectorProperty().set(isProjector);
+          lab.stage().setWidth(800);
+          lab.stage().setHeight(600);
+        });
         lab.showControls();
         WaitForAsyncUtils.waitForFxEvents();
 
@@ -255,11 +247,10 @@ class WindowTest {
   }
 
   private void fire(EventType<KeyEvent> type, KeyCode key) {
-    lab.run(
-        () ->
-            Event.fireEvent(
-                lab.stage().getScene(),
-                new KeyEvent(type, "", key.getName(), key, false, false, false, false)));
+    lab.run(() ->
+        Event.fireEvent(
+            lab.stage().getScene(),
+            new KeyEvent(type, "", key.getName(), key, false, false, false, false)));
   }
 
   private void arm(String node, int amount) {

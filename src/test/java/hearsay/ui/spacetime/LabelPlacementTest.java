@@ -172,11 +172,10 @@ class LabelPlacementTest {
     for (var name : names) {
       var leader = frame.leaders().stream().filter(it -> distance(name, it.end()) < 0.01).findAny();
       Comparator<ArrowShape> nearness =
-          Comparator.comparingDouble(
-              it ->
-                  leader.isPresent()
-                      ? it.course().distanceTo(leader.get().start())
-                      : distance(name, it.course()));
+          Comparator.comparingDouble(it ->
+              leader.isPresent()
+                  ? it.course().distanceTo(leader.get().start())
+                  : distance(name, it.course()));
       var arrow = frame.arrows().stream().min(nearness).orElseThrow().arrow();
       assertThat(texts.apply(arrow)).as(story).isEqualTo(name.text());
     }
@@ -223,12 +222,11 @@ class LabelPlacementTest {
   /// Returns the coordinates of an arrow's points as fractions of its width and height.
   private static double[] shape(ArrowShape arrow) {
     return arrow.course().points().stream()
-        .flatMap(
-            it ->
-                List.of(
-                    (it.x() - arrow.x1()) / (arrow.x2() - arrow.x1()),
-                    (it.y() - arrow.y1()) / (arrow.y2() - arrow.y1()))
-                    .stream())
+        .flatMap(it ->
+            List.of(
+                (it.x() - arrow.x1()) / (arrow.x2() - arrow.x1()),
+                (it.y() - arrow.y1()) / (arrow.y2() - arrow.y1()))
+                .stream())
         .mapToDouble(it -> it)
         .toArray();
   }

@@ -43,14 +43,13 @@ class LabelsOnScreenTest {
   }
 
   private DiagramFrame laidOutFrame() {
-    lab.until(
-        () -> {
-          var root = lab.stage().getScene().getRoot();
-          root.applyCss();
-          root.layout();
-          var pane = (DiagramPane) lab.node("#diagram");
-          return pane.shown() != null && frame().plot().height() == pane.getHeight();
-        });
+    lab.until(() -> {
+      var root = lab.stage().getScene().getRoot();
+      root.applyCss();
+      root.layout();
+      var pane = (DiagramPane) lab.node("#diagram");
+      return pane.shown() != null && frame().plot().height() == pane.getHeight();
+    });
     return lab.onFx(this::frame);
   }
 
@@ -65,17 +64,15 @@ class LabelsOnScreenTest {
     lab.run(() -> model.panes().rightProperty().set(false));
     lab.until(() -> lab.isShown("#diagramLabels"));
 
-    lab.run(
-        () ->
-            ((MenuButton) lab.node("#diagramLabels"))
-                .getItems()
-                .get(EventLabels.VECTOR.ordinal())
-                .fire());
-    lab.until(
-        () ->
-            lab.isShown("#clockHeadline")
-                && frame().plot().height() == lab.node("#diagram").getLayoutBounds().getHeight()
-                && Figures.eventLabels(frame()).size() == 18);
+    lab.run(() ->
+        ((MenuButton) lab.node("#diagramLabels"))
+            .getItems()
+            .get(EventLabels.VECTOR.ordinal())
+            .fire());
+    lab.until(() ->
+        lab.isShown("#clockHeadline")
+            && frame().plot().height() == lab.node("#diagram").getLayoutBounds().getHeight()
+            && Figures.eventLabels(frame()).size() == 18);
     var receive = lab.onFx(() -> frame().events().get(2));
     lab.click(lab.onFx(() -> lab.node("#diagram").localToScreen(receive.x(), receive.y())));
 

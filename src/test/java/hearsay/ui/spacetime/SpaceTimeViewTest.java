@@ -112,16 +112,15 @@ class SpaceTimeViewTest {
 
   /// Where a mark of an operation is on the screen.
   private Point2D operation() {
-    return onFx(
-        () -> {
-          var marks = diagram().shown().marks();
-          var mark =
-              marks.stream()
-                  .filter(shape -> shape.mark().kind() == NodeMark.Kind.OPERATION)
-                  .findFirst()
-                  .orElseThrow();
-          return diagram().localToScreen(mark.x(), mark.y());
-        });
+    return onFx(() -> {
+      var marks = diagram().shown().marks();
+      var mark =
+          marks.stream()
+              .filter(shape -> shape.mark().kind() == NodeMark.Kind.OPERATION)
+              .findFirst()
+              .orElseThrow();
+      return diagram().localToScreen(mark.x(), mark.y());
+    });
   }
 
   @Test
@@ -163,12 +162,11 @@ class SpaceTimeViewTest {
   void aClickOnAnArrowSelectsItsFrameForAllViews() {
     click();
     var arrow =
-        onFx(
-            () ->
-                diagram().shown().arrows().stream()
-                    .filter(shape -> shape.outcome() == Arrow.Outcome.CHANGED)
-                    .findFirst()
-                    .orElseThrow());
+        onFx(() ->
+            diagram().shown().arrows().stream()
+                .filter(shape -> shape.outcome() == Arrow.Outcome.CHANGED)
+                .findFirst()
+                .orElseThrow());
     var third =
         new Point2D(arrow.x1() * 0.6 + arrow.x2() * 0.4, arrow.y1() * 0.6 + arrow.y2() * 0.4);
 
@@ -181,16 +179,14 @@ class SpaceTimeViewTest {
   @Test
   void aNodeSelectedInTheGraphIsNamedInTheDiagram() {
     click();
-    onFx(
-        () -> {
-          model.selection().selectedNodeProperty().set("n2");
-          return true;
-        });
+    onFx(() -> {
+      model.selection().selectedNodeProperty().set("n2");
+      return true;
+    });
 
-    until(
-        () ->
-            diagram().shown().labels().stream()
-                .anyMatch(word -> word.text().equals("n2") && word.isBold()));
+    until(() ->
+        diagram().shown().labels().stream()
+            .anyMatch(word -> word.text().equals("n2") && word.isBold()));
   }
 
   @Test
@@ -198,11 +194,10 @@ class SpaceTimeViewTest {
     click();
     robot.clickOn(operation());
     until(() -> model.selection().selectionProperty().get() instanceof Selection.Event);
-    onFx(
-        () -> {
-          var event = (Selection.Event) model.selection().selectionProperty().get();
-          return model.selection().trace(event.position());
-        });
+    onFx(() -> {
+      var event = (Selection.Event) model.selection().selectionProperty().get();
+      return model.selection().trace(event.position());
+    });
     until(() -> view.lookup("#diagramLightsOff").isVisible());
 
     robot.press(KeyCode.ESCAPE).release(KeyCode.ESCAPE);
@@ -220,11 +215,10 @@ class SpaceTimeViewTest {
     robot.release(MouseButton.PRIMARY);
 
     until(() -> view.lookup("#diagramFollow").isVisible());
-    onFx(
-        () -> {
-          ((Button) view.lookup("#diagramFollow")).fire();
-          return true;
-        });
+    onFx(() -> {
+      ((Button) view.lookup("#diagramFollow")).fire();
+      return true;
+    });
     until(() -> !view.lookup("#diagramFollow").isVisible());
   }
 
@@ -234,20 +228,18 @@ class SpaceTimeViewTest {
     robot.clickOn(operation());
     until(() -> model.selection().selectionProperty().get() instanceof Selection.Event);
     var arrival =
-        onFx(
-            () ->
-                diagram().shown().arrows().stream()
-                    .filter(shape -> shape.outcome() == Arrow.Outcome.CHANGED)
-                    .findFirst()
-                    .map(shape -> diagram().localToScene(shape.x2() + 2, shape.y2() + 2))
-                    .orElseThrow());
+        onFx(() ->
+            diagram().shown().arrows().stream()
+                .filter(shape -> shape.outcome() == Arrow.Outcome.CHANGED)
+                .findFirst()
+                .map(shape -> diagram().localToScene(shape.x2() + 2, shape.y2() + 2))
+                .orElseThrow());
 
-    onFx(
-        () -> {
-          Event.fireEvent(diagram(), withShift(MouseEvent.MOUSE_PRESSED, arrival));
-          Event.fireEvent(diagram(), withShift(MouseEvent.MOUSE_RELEASED, arrival));
-          return true;
-        });
+    onFx(() -> {
+      Event.fireEvent(diagram(), withShift(MouseEvent.MOUSE_PRESSED, arrival));
+      Event.fireEvent(diagram(), withShift(MouseEvent.MOUSE_RELEASED, arrival));
+      return true;
+    });
 
     var labels = new ArrayList<String>();
     for (int hops = 1; hops <= 2; hops++) {
@@ -300,11 +292,10 @@ class SpaceTimeViewTest {
     click();
     until(() -> !((ToggleButton) view.lookup("#diagramTime")).isSelected());
 
-    onFx(
-        () -> {
-          ((ToggleButton) view.lookup("#diagramTime")).fire();
-          return true;
-        });
+    onFx(() -> {
+      ((ToggleButton) view.lookup("#diagramTime")).fire();
+      return true;
+    });
 
     until(() -> ((ToggleButton) view.lookup("#diagramTime")).isSelected());
   }
@@ -312,11 +303,10 @@ class SpaceTimeViewTest {
   @Test
   void nothingIsDrawnWhileNobodySees() {
     click();
-    onFx(
-        () -> {
-          view.setVisible(false);
-          return true;
-        });
+    onFx(() -> {
+      view.setVisible(false);
+      return true;
+    });
     var before = onFx(() -> diagram().shown());
     var position = model.timeline().journal().end();
 

@@ -49,9 +49,8 @@ class SilentNodeTest {
           .filteredOn(each -> each.topic() == Topic.HOSTILE)
           .allMatch(each -> each.outcome() == Outcome.FAILED && each.transcript().isEmpty());
       assertThat(result.results())
-          .filteredOn(
-              each ->
-                  List.of(Topic.DISCOVERY, Topic.RESTART, Topic.OPTIONAL).contains(each.topic()))
+          .filteredOn(each ->
+              List.of(Topic.DISCOVERY, Topic.RESTART, Topic.OPTIONAL).contains(each.topic()))
           .allMatch(each -> each.outcome() == Outcome.SKIPPED);
     }
   }

@@ -48,18 +48,17 @@ final class Spread {
             case Message.Request request -> request.entries();
             default -> PnCounter.empty();
           };
-      entries.forEach(
-          (actor, tally) -> {
-            var rumours = underWay.getOrDefault(actor.name(), new ArrayList<>());
-            for (var rumour : rumours) {
-              if (tally.covers(rumour.tally)
-                  && rumour.lacking.remove(message.destination())
-                  && rumour.lacking.isEmpty()) {
-                nanosUntilAll.add(nowNanos - rumour.sinceNanos);
-              }
-            }
-            rumours.removeIf(rumour -> rumour.lacking.isEmpty());
-          });
+      entries.forEach((actor, tally) -> {
+        var rumours = underWay.getOrDefault(actor.name(), new ArrayList<>());
+        for (var rumour : rumours) {
+          if (tally.covers(rumour.tally)
+              && rumour.lacking.remove(message.destination())
+              && rumour.lacking.isEmpty()) {
+            nanosUntilAll.add(nowNanos - rumour.sinceNanos);
+          }
+        }
+        rumours.removeIf(rumour -> rumour.lacking.isEmpty());
+      });
     }
   }
 

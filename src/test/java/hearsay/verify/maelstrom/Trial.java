@@ -116,15 +116,14 @@ final class Trial {
   synchronized List<Operation> history() {
     var all = new ArrayList<>(history);
     open.values()
-        .forEach(
-            question ->
-                all.add(
-                    new Operation(
-                        question.session,
-                        question.kind,
-                        question.delta,
-                        Outcome.UNKNOWN,
-                        question.isFinal)));
+        .forEach(question ->
+            all.add(
+                new Operation(
+                    question.session,
+                    question.kind,
+                    question.delta,
+                    Outcome.UNKNOWN,
+                    question.isFinal)));
     return all;
   }
 
@@ -144,11 +143,10 @@ final class Trial {
       case NONE -> {}
       case LOSS -> network.lose(0.3);
       case KILL ->
-          some.forEach(
-              node -> {
-                network.leave(node);
-                down.add(node);
-              });
+          some.forEach(node -> {
+            network.leave(node);
+            down.add(node);
+          });
       case PARTITION, ONE_WAY -> {
         for (var from : nodes) {
           for (var to : nodes) {

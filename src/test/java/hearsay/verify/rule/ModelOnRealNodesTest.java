@@ -90,12 +90,11 @@ class ModelOnRealNodesTest {
       assertThat(
               IntStream.rangeClosed(1, 3)
                   .mapToObj(node -> shown(cluster.journal().latest(), node))
-                  .map(
-                      value ->
-                          switch (value) {
-                            case Value.Items items -> items.keywords().toString();
-                            case Value.Total(var total) -> total.toString();
-                          })
+                  .map(value ->
+                      switch (value) {
+                        case Value.Items items -> items.keywords().toString();
+                        case Value.Total(var total) -> total.toString();
+                      })
                   .collect(Collectors.joining(" ")))
           .isEqualTo(values);
       assertThat(storyOf(cluster)).isEqualTo(story);

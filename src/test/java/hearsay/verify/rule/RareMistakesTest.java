@@ -77,10 +77,9 @@ class RareMistakesTest {
       b.dots().stream().filter(dot -> survives(dot, b, a)).forEach(dots::add);
       if (mistake == Mistake.ONE_DOT_FOR_EACH_ITEM) {
         var all = Set.copyOf(dots);
-        dots.removeIf(
-            dot ->
-                all.stream()
-                    .anyMatch(it -> it.item() == dot.item() && tag(it).compareTo(tag(dot)) > 0));
+        dots.removeIf(dot ->
+            all.stream()
+                .anyMatch(it -> it.item() == dot.item() && tag(it).compareTo(tag(dot)) > 0));
       }
       var vector = new HashMap<>(a.vector());
       b.vector().forEach((id, n) -> vector.merge(id, n, (x, y) -> isAfter(x, y) ? x : y));

@@ -183,9 +183,8 @@ class SimulationTest {
         .isEqualTo(new Verdict.Converged(2, BigInteger.valueOf(3)));
     assertThat(entries.stream().map(JournalEntry::event))
         .filteredOn(JournalEvent.NodeStarted.class::isInstance)
-        .map(
-            started ->
-                ((JournalEvent.NodeStarted) started).state().asCounter().value().intValueExact())
+        .map(started ->
+            ((JournalEvent.NodeStarted) started).state().asCounter().value().intValueExact())
         .containsExactly(3, 0);
   }
 
@@ -198,9 +197,8 @@ class SimulationTest {
     var failing =
         LongStream.range(0, 100)
             .mapToObj(seed -> SimulationSettings.of(3, Rule.PN, true, seed))
-            .map(
-                settings ->
-                    new Schedule(settings.with(settings.topology(), InjectedBug.EARLY_ACK), deeds))
+            .map(settings ->
+                new Schedule(settings.with(settings.topology(), InjectedBug.EARLY_ACK), deeds))
             .filter(schedule -> Simulation.run(schedule).violation().isPresent())
             .findFirst()
             .orElseThrow();

@@ -88,11 +88,10 @@ class SlowDiskReadTest {
           machine
               .requests()
               .submit(call, level, 15_000_000_000L, this)
-              .thenAccept(
-                  outcome -> {
-                    count(call, outcome);
-                    world.eventQueue().after(2 * HOP_NANOS, () -> repeat(machine, call, level));
-                  });
+              .thenAccept(outcome -> {
+                count(call, outcome);
+                world.eventQueue().after(2 * HOP_NANOS, () -> repeat(machine, call, level));
+              });
     }
 
     private void count(ClientCall call, QuorumOutcome outcome) {

@@ -35,12 +35,11 @@ final class Vectors {
 
   private static void add(TreeMap<ActorId, Tally> entries, GCounter totals, boolean isUp) {
     CollectionConverters.asJava(totals.state())
-        .forEach(
-            (node, total) ->
-                entries.merge(
-                    actor(node),
-                    isUp ? new Tally(total.toLong(), 0) : new Tally(0, total.toLong()),
-                    Tally::max));
+        .forEach((node, total) ->
+            entries.merge(
+                actor(node),
+                isUp ? new Tally(total.toLong(), 0) : new Tally(0, total.toLong()),
+                Tally::max));
   }
 
   /// What a message of the replicator tells of the counter, wherever it stands in it: messages are

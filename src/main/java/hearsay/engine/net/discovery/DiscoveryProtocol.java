@@ -210,14 +210,13 @@ final class DiscoveryProtocol {
     var listings = connections.listings();
     var key = new ListingCache.Key(server, etag);
     var known = etag.isEmpty() ? Optional.<PeerListing>empty() : listings.find(key);
-    return known.orElseGet(
-        () -> {
-          var listing = PeerListing.of(received.json());
-          if (!etag.isEmpty()) {
-            listings.keep(key, listing);
-          }
-          return listing;
-        });
+    return known.orElseGet(() -> {
+      var listing = PeerListing.of(received.json());
+      if (!etag.isEmpty()) {
+        listings.keep(key, listing);
+      }
+      return listing;
+    });
   }
 
   private Call post(String path) {

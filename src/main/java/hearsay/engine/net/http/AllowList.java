@@ -36,15 +36,14 @@ record AllowList(Set<String> names, LocalHostNames ownNames) {
   /// Checks the `Host` header of a request received on the given address. May block on DNS.
   boolean allowsHost(String host, InetAddress localAddress) {
     return parse(host)
-        .filter(
-            authority ->
-                authority.isAddress()
-                    || names.contains(authority.host())
-                    // Controlling a local name requires LAN access, which already reaches any
-                    // address other than loopback.
-                    || (LOCAL_NAME.matcher(authority.host()).matches()
-                        && !localAddress.isLoopbackAddress())
-                    || ownNames.of(localAddress).contains(authority.host()))
+        .filter(authority ->
+            authority.isAddress()
+                || names.contains(authority.host())
+                // Controlling a local name requires LAN access, which already reaches any
+                // address other than loopback.
+                || (LOCAL_NAME.matcher(authority.host()).matches()
+                    && !localAddress.isLoopbackAddress())
+                || ownNames.of(localAddress).contains(authority.host()))
         .isPresent();
   }
 

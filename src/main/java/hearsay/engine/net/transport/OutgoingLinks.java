@@ -208,11 +208,8 @@ final class OutgoingLinks {
   private void sweep() {
     links
         .values()
-        .removeIf(
-            link ->
-                !configured.contains(link.peer())
-                    && !listed.contains(link.peer())
-                    && link.retire());
+        .removeIf(link ->
+            !configured.contains(link.peer()) && !listed.contains(link.peer()) && link.retire());
     sweepAt.set(links.size() + MAX_IDLE_LINKS);
   }
 

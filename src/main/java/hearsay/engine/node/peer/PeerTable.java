@@ -181,12 +181,11 @@ public final class PeerTable {
   /// peer that this node never connected to might never be probed, and so never become `GONE`. Such
   /// a peer expires once it has been silent for its retention time.
   public List<Peer> expired(long nowNanos) {
-    return select(
-        peer ->
-            (peer.isGone() && nowNanos - peer.goneNanos >= retentionNanos(peer))
-                || (!peer.isKnown()
-                    && !peer.wasReached
-                    && nowNanos - peer.lastHeardNanos >= retentionNanos(peer)));
+    return select(peer ->
+        (peer.isGone() && nowNanos - peer.goneNanos >= retentionNanos(peer))
+            || (!peer.isKnown()
+                && !peer.wasReached
+                && nowNanos - peer.lastHeardNanos >= retentionNanos(peer)));
   }
 
   private long retentionNanos(Peer peer) {

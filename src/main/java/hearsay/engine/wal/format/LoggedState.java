@@ -99,10 +99,8 @@ public final class LoggedState {
     var builder = new PnCounterBuilder(entries.size());
     entries.entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
-        .forEach(
-            entry ->
-                builder.add(
-                    entry.getKey(), entry.getValue().increments, entry.getValue().decrements));
+        .forEach(entry ->
+            builder.add(entry.getKey(), entry.getValue().increments, entry.getValue().decrements));
     return builder.build();
   }
 }

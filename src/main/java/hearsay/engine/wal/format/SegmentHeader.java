@@ -100,10 +100,9 @@ public record SegmentHeader(String node, Rule rule, long number, int fileBytes) 
     }
     var header = ByteBuffer.allocate(length).put(0, bytes, 0, length);
     return IntStream.rangeClosed(FIRST_VERSION, VERSION)
-        .anyMatch(
-            version ->
-                checksum(header.putInt(Layout.HEADER_CHECKED_FROM, version), length)
-                    == bytes.getInt(Layout.HEADER_CHECKSUM_AT));
+        .anyMatch(version ->
+            checksum(header.putInt(Layout.HEADER_CHECKED_FROM, version), length)
+                == bytes.getInt(Layout.HEADER_CHECKSUM_AT));
   }
 
   private static Reading fields(ByteBuffer bytes, int nameLength, int length, int version) {

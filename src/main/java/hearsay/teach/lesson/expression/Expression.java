@@ -91,9 +91,8 @@ public record Expression(String text, Term term) {
   }
 
   public Set<String> nodes() {
-    return found(
-        part ->
-            part instanceof Term.Constant(Value.Node(var name)) ? Stream.of(name) : Stream.empty());
+    return found(part ->
+        part instanceof Term.Constant(Value.Node(var name)) ? Stream.of(name) : Stream.empty());
   }
 
   public Set<String> snapshotNames() {
@@ -133,11 +132,10 @@ public record Expression(String text, Term term) {
   }
 
   private List<String> functions(Predicate<ClusterFunction> isWanted) {
-    return found(
-            part ->
-                part instanceof Term.Call(var function, _) && isWanted.test(function)
-                    ? Stream.of(function.keyword())
-                    : Stream.empty())
+    return found(part ->
+            part instanceof Term.Call(var function, _) && isWanted.test(function)
+                ? Stream.of(function.keyword())
+                : Stream.empty())
         .stream()
         .sorted()
         .toList();

@@ -129,10 +129,9 @@ final class NearMisses {
       return reason("miss.dropped_cart");
     }
     return step.delivery()
-        .flatMap(
-            arrival ->
-                step.flight()
-                    .flatMap(sent -> ofMerge(arrival, PnOperations.carried(sent.message()), now)));
+        .flatMap(arrival ->
+            step.flight()
+                .flatMap(sent -> ofMerge(arrival, PnOperations.carried(sent.message()), now)));
   }
 
   private static Optional<Reason> ofMerge(
@@ -158,9 +157,8 @@ final class NearMisses {
   private static boolean hasDiscarded(CartState cart, ClusterSnapshot now) {
     return cart.view().basis() instanceof Basis.Timestamp stamp
         && now.operations().acknowledged().keySet().stream()
-            .anyMatch(
-                writer ->
-                    DiscardedWrite.of(now.cartLedger(), writer, cart.history(), stamp).isPresent());
+            .anyMatch(writer ->
+                DiscardedWrite.of(now.cartLedger(), writer, cart.history(), stamp).isPresent());
   }
 
   /// Finds an item that the step's node shows although it has seen a remove of it. The item has not

@@ -74,17 +74,14 @@ public final class LessonCheck {
   /// Names the questions whose answer students can change with their own updates.
   private static List<String> notes(Lesson lesson, ParseContext context, String name) {
     return lesson.pages().stream()
-        .dropWhile(
-            page ->
-                !page.unlocks().contains(Page.Control.PLUS_MINUS)
-                    && !page.unlocks().contains(Page.Control.EVERYTHING))
+        .dropWhile(page ->
+            !page.unlocks().contains(Page.Control.PLUS_MINUS)
+                && !page.unlocks().contains(Page.Control.EVERYTHING))
         .map(Page::task)
-        .filter(
-            task ->
-                task instanceof Page.Task.Question question && question.form().dependsOnUpdates())
-        .map(
-            task ->
-                NOTES.get("after_updates", name, Integer.toString(context.placeOf(task).line())))
+        .filter(task ->
+            task instanceof Page.Task.Question question && question.form().dependsOnUpdates())
+        .map(task ->
+            NOTES.get("after_updates", name, Integer.toString(context.placeOf(task).line())))
         .toList();
   }
 
@@ -119,13 +116,10 @@ public final class LessonCheck {
   private static CompletableFuture<List<Problem>> play(String text, String name, long seed) {
     var attempt = LessonFile.attempt(text, name, seed);
     try (var executor = new SerialExecutor("hearsay-lesson-check")) {
-      return executor.submit(
-          () -> {
-            attempt
-                .lesson()
-                .ifPresent(lesson -> new PlayCheck(lesson, attempt.context(), seed).run());
-            return attempt.result().problems();
-          });
+      return executor.submit(() -> {
+        attempt.lesson().ifPresent(lesson -> new PlayCheck(lesson, attempt.context(), seed).run());
+        return attempt.result().problems();
+      });
     }
   }
 }

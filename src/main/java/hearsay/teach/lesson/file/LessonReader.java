@@ -108,9 +108,8 @@ final class LessonReader {
     var terms =
         lesson.list("terms").stream()
             .map(value -> value.section(KnownKeys.TERM))
-            .map(
-                term ->
-                    new Lesson.Term(term.localizedText("term"), term.localizedText("definition")))
+            .map(term ->
+                new Lesson.Term(term.localizedText("term"), term.localizedText("definition")))
             .toList();
     var exam = lesson.find("exam").map(value -> value.section(KnownKeys.EXAM));
     return new Lesson.Summary(
@@ -137,16 +136,15 @@ final class LessonReader {
     var vary = file.entries().get("vary");
     if (vary != null) {
       vary.entries()
-          .forEach(
-              (name, values) -> {
-                var texts = values.list().stream().map(YamlValue::text).toList();
-                if (texts.isEmpty()) {
-                  context.fail(
-                      values.place(), "this variable has no values: list some, such as [1, 2, 3]");
-                } else {
-                  choices.put(name, texts);
-                }
-              });
+          .forEach((name, values) -> {
+            var texts = values.list().stream().map(YamlValue::text).toList();
+            if (texts.isEmpty()) {
+              context.fail(
+                  values.place(), "this variable has no values: list some, such as [1, 2, 3]");
+            } else {
+              choices.put(name, texts);
+            }
+          });
     }
     return choices;
   }

@@ -253,11 +253,10 @@ final class ReferenceCheck {
   private void checkControl(Command command) {
     Control.of(command)
         .filter(control -> !unlocked.contains(control) && !unlocked.contains(Control.EVERYTHING))
-        .ifPresent(
-            control ->
-                context.warnAt(
-                    command,
-                    "the control for this command is still locked: add 'unlock: [%s]'"
-                        .formatted(StepReader.keyword(control))));
+        .ifPresent(control ->
+            context.warnAt(
+                command,
+                "the control for this command is still locked: add 'unlock: [%s]'"
+                    .formatted(StepReader.keyword(control))));
   }
 }

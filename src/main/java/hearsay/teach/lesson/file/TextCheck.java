@@ -52,16 +52,15 @@ record TextCheck(Lesson lesson, ParseContext context) {
   private void checkLength(LocalizedText localized) {
     localized
         .byLanguage()
-        .forEach(
-            (language, text) -> {
-              int count = text.strip().split("\\s+").length;
-              if (count > MAX_WORDS) {
-                context.warnAt(
-                    localized,
-                    "%d words in %s are too many for one page (limit: %d): split the step in two"
-                        .formatted(count, name(language), MAX_WORDS));
-              }
-            });
+        .forEach((language, text) -> {
+          int count = text.strip().split("\\s+").length;
+          if (count > MAX_WORDS) {
+            context.warnAt(
+                localized,
+                "%d words in %s are too many for one page (limit: %d): split the step in two"
+                    .formatted(count, name(language), MAX_WORDS));
+          }
+        });
   }
 
   private void checkLanguages(List<LocalizedText> all) {

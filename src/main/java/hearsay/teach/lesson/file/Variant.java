@@ -54,10 +54,9 @@ record Variant(Map<String, String> values) {
     return names(text).stream()
         .filter(name -> !values.containsKey(name))
         .findFirst()
-        .map(
-            name ->
-                "variable '%s' is not defined under 'vary'%s"
-                    .formatted(name, NearestWord.hint(name, values.keySet())));
+        .map(name ->
+            "variable '%s' is not defined under 'vary'%s"
+                .formatted(name, NearestWord.hint(name, values.keySet())));
   }
 
   String substitute(String text) {

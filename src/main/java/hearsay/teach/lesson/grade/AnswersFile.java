@@ -104,13 +104,12 @@ final class AnswersFile {
     var hasSeed = !seeds().isEmpty();
     return numbered.stream()
         .filter(line -> line.page() >= 1 && line.page() <= lesson.pages().size())
-        .anyMatch(
-            line ->
-                line.text().isEmpty()
-                    ? line.isExplicit() && mentions(line.page())
-                    : line.isExplicit()
-                        || hasSeed
-                        || parsers.stream().anyMatch(each -> each.parse(line.text()).isPresent()));
+        .anyMatch(line ->
+            line.text().isEmpty()
+                ? line.isExplicit() && mentions(line.page())
+                : line.isExplicit()
+                    || hasSeed
+                    || parsers.stream().anyMatch(each -> each.parse(line.text()).isPresent()));
   }
 
   /// Grades the answers against the report's answer keys and returns one result per question.
@@ -129,11 +128,10 @@ final class AnswersFile {
     return !numbered.stream().map(Line::page).toList().containsAll(pages)
         && (numbered.isEmpty()
             || numbered.stream()
-                .anyMatch(
-                    line ->
-                        line.page() <= pages.size()
-                            && pages.indexOf(line.page()) + 1 != line.page()
-                            && (line.isOrdinal() || !pages.contains(line.page()))));
+                .anyMatch(line ->
+                    line.page() <= pages.size()
+                        && pages.indexOf(line.page()) + 1 != line.page()
+                        && (line.isOrdinal() || !pages.contains(line.page()))));
   }
 
   private Criterion mark(Lesson lesson, int page, AnswerKey key) {

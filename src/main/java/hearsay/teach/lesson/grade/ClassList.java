@@ -59,13 +59,12 @@ final class ClassList {
     var namesakes =
         students.stream().collect(groupingBy(name.andThen(TypedText::fold), counting()));
     return students.stream()
-        .map(
-            each -> {
-              var own = name.apply(each);
-              var isShared = namesakes.getOrDefault(TypedText.fold(own), 0L) > 1;
-              var shown = isShared ? own + " (" + each.getFirst().path() + ")" : own;
-              return new Member(shown, isShared, each);
-            })
+        .map(each -> {
+          var own = name.apply(each);
+          var isShared = namesakes.getOrDefault(TypedText.fold(own), 0L) > 1;
+          var shown = isShared ? own + " (" + each.getFirst().path() + ")" : own;
+          return new Member(shown, isShared, each);
+        })
         .sorted(Comparator.comparing(Member::name))
         .toList();
   }

@@ -88,10 +88,8 @@ public record ProgressTable(List<List<String>> rows, List<String> warnings, bool
       submitter.files().stream()
           .flatMap(item -> Stream.ofNullable(files.get(item)))
           .collect(groupingBy(it -> TypedText.fold(it.student()), LinkedHashMap::new, toList()))
-          .forEach(
-              (name, own) ->
-                  students.addAll(
-                      name.isEmpty() ? own.stream().map(List::of).toList() : List.of(own)));
+          .forEach((name, own) ->
+              students.addAll(name.isEmpty() ? own.stream().map(List::of).toList() : List.of(own)));
     }
     return students;
   }

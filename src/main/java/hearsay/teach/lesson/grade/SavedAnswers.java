@@ -131,14 +131,13 @@ public record SavedAnswers(
         .append(line("Steps hash", steps))
         .append(line("Seed", seed + (typedSeed.isEmpty() ? "" : " (--seed " + typedSeed + ")")));
     new TreeMap<>(pages)
-        .forEach(
-            (page, work) ->
-                text.append("\nPage " + page + "\n")
-                    .append(line("Answer", work.answer()))
-                    .append(line("Reason", work.reason()))
-                    .append(line("Outcome", work.outcome()))
-                    .append(line("Result", work.result().text()))
-                    .append(line("Help", work.help())));
+        .forEach((page, work) ->
+            text.append("\nPage " + page + "\n")
+                .append(line("Answer", work.answer()))
+                .append(line("Reason", work.reason()))
+                .append(line("Outcome", work.outcome()))
+                .append(line("Result", work.result().text()))
+                .append(line("Help", work.help())));
     return text.toString();
   }
 

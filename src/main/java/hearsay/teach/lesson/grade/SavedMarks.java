@@ -63,13 +63,12 @@ final class SavedMarks {
   static List<Criterion> ofUnknownVersion(SavedAnswers saved) {
     var marks = new ArrayList<Criterion>();
     new TreeMap<>(saved.pages())
-        .forEach(
-            (page, work) -> {
-              if (work.result() != SavedAnswers.Result.READ) {
-                var reason = TEXTS.get("saved.revised", work.result().text());
-                marks.add(Criterion.byHand("page " + page, reason));
-              }
-            });
+        .forEach((page, work) -> {
+          if (work.result() != SavedAnswers.Result.READ) {
+            var reason = TEXTS.get("saved.revised", work.result().text());
+            marks.add(Criterion.byHand("page " + page, reason));
+          }
+        });
     return marks.isEmpty()
         ? List.of(
             Criterion.byHand("file", TEXTS.get("saved.revised", SavedAnswers.Result.READ.text())))

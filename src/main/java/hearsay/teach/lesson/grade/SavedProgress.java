@@ -88,11 +88,9 @@ public record SavedProgress(
       var saved = attempt.answers();
       values.addAll(List.of(saved.lesson(), saved.hash(), saved.steps(), saved.seed()));
       new TreeMap<>(saved.pages())
-          .forEach(
-              (page, work) ->
-                  values.addAll(
-                      List.of(
-                          page, work.answer(), work.outcome(), work.result().text(), work.help())));
+          .forEach((page, work) ->
+              values.addAll(
+                  List.of(page, work.answer(), work.outcome(), work.result().text(), work.help())));
     }
     var sum = new CRC32();
     for (var value : values) {

@@ -49,11 +49,10 @@ final class SessionReplay {
             .anyMatch(Command.StartOver.class::isInstance);
     return new SessionReplay(lesson, journal)
         .mark().stream()
-            .map(
-                each ->
-                    restarts && !each.isMet()
-                        ? Grade.Criterion.byHand(each.name(), TEXTS.get("restarts"))
-                        : each)
+            .map(each ->
+                restarts && !each.isMet()
+                    ? Grade.Criterion.byHand(each.name(), TEXTS.get("restarts"))
+                    : each)
             .toList();
   }
 
@@ -63,11 +62,10 @@ final class SessionReplay {
     return !lesson.setup().rule().deliveryOrder().equals(order)
         && lesson.pages().stream()
             .flatMap(Page::commands)
-            .noneMatch(
-                it ->
-                    it instanceof Command.StartOver(var rule)
-                        && rule != null
-                        && rule.deliveryOrder().equals(order));
+            .noneMatch(it ->
+                it instanceof Command.StartOver(var rule)
+                    && rule != null
+                    && rule.deliveryOrder().equals(order));
   }
 
   private List<Grade.Criterion> mark() {

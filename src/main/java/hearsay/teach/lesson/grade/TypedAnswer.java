@@ -121,10 +121,8 @@ public record TypedAnswer(
     return answer instanceof Value.Cart(var items)
         && Stream.of(Item.values())
             .filter(item -> !items.contains(item))
-            .anyMatch(
-                item ->
-                    Stream.of(remark.split("\\P{L}+"))
-                        .anyMatch(word -> word.matches(spellings(item))));
+            .anyMatch(item ->
+                Stream.of(remark.split("\\P{L}+")).anyMatch(word -> word.matches(spellings(item))));
   }
 
   /// Whether a remark might extend a vector with named entries, as in "n1:2 (and n2:1)".
@@ -220,11 +218,10 @@ public record TypedAnswer(
 
   private IntStream optionsWithText(String text) {
     return IntStream.rangeClosed(1, options.size())
-        .filter(
-            n ->
-                options.get(n - 1).byLanguage().values().stream()
-                    .map(TypedText::bare)
-                    .anyMatch(text::equals));
+        .filter(n ->
+            options.get(n - 1).byLanguage().values().stream()
+                .map(TypedText::bare)
+                .anyMatch(text::equals));
   }
 
   private Optional<List<Integer>> order(String text) {

@@ -25,9 +25,8 @@ final class TypedText {
     }
     return NORMALISED
         .matcher(text)
-        .replaceAll(
-            run ->
-                Matcher.quoteReplacement(Normalizer.normalize(run.group(), Normalizer.Form.NFKC)))
+        .replaceAll(run ->
+            Matcher.quoteReplacement(Normalizer.normalize(run.group(), Normalizer.Form.NFKC)))
         .replaceAll("\\p{Cf}", "")
         .replaceAll("[\\p{Pd}−]", "-")
         .replaceAll("[‘’]", "'")

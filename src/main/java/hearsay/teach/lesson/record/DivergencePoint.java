@@ -31,11 +31,10 @@ public record DivergencePoint(TakenStep action, long realPosition) {
             : DivergencePoint::mergedState;
     return actions.reversed().stream()
         .filter(it -> it.realPosition >= real.begin())
-        .filter(
-            it ->
-                summary
-                    .apply(recorded.snapshotAt(it.action.begin()))
-                    .equals(summary.apply(real.snapshotAt(it.realPosition))))
+        .filter(it ->
+            summary
+                .apply(recorded.snapshotAt(it.action.begin()))
+                .equals(summary.apply(real.snapshotAt(it.realPosition))))
         .findFirst();
   }
 

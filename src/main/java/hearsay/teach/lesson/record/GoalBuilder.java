@@ -128,11 +128,9 @@ final class GoalBuilder {
     return links.stream()
         .filter(link -> !links.contains(link.reversed()) || link.equals(link.undirected()))
         .sorted(NodeNames.LINK_ORDER)
-        .map(
-            link ->
-                "cut(%s%s%s)"
-                    .formatted(
-                        link.from(), links.contains(link.reversed()) ? ", " : "->", link.to()))
+        .map(link ->
+            "cut(%s%s%s)"
+                .formatted(link.from(), links.contains(link.reversed()) ? ", " : "->", link.to()))
         .toList();
   }
 

@@ -77,10 +77,9 @@ public final class LessonRecorder {
   /// Whether a local node started with updates, from a log or a simulation, before `position`.
   private static boolean startsWithUpdates(Journal journal, long position) {
     return journal.read(0, (int) position).stream()
-        .anyMatch(
-            entry ->
-                entry.event() instanceof JournalEvent.NodeStarted it
-                    && !it.isExternal()
-                    && it.state().version().signum() != 0);
+        .anyMatch(entry ->
+            entry.event() instanceof JournalEvent.NodeStarted it
+                && !it.isExternal()
+                && it.state().version().signum() != 0);
   }
 }

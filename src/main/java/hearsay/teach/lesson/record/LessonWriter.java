@@ -200,11 +200,10 @@ final class LessonWriter {
     return keepsAll
         && pages.stream()
             .flatMap(page -> page.commands().stream())
-            .noneMatch(
-                command ->
-                    command instanceof Step.Amnesia
-                        || command instanceof Step.Leave
-                        || (command instanceof Step.Crash && !start.isLogged()));
+            .noneMatch(command ->
+                command instanceof Step.Amnesia
+                    || command instanceof Step.Leave
+                    || (command instanceof Step.Crash && !start.isLogged()));
   }
 
   private String claim() {

@@ -88,15 +88,14 @@ record RecordedPage(
     return after.waitsForUser()
         || before.waitsForUser()
         || commands.stream()
-            .anyMatch(
-                it ->
-                    it instanceof Step.Read
-                        || it instanceof Step.SetManual
-                        || it instanceof Step.SetGossip
-                        || it instanceof Step.Round
-                        || it instanceof Step.SetConsistency
-                        || it instanceof Step.SetFaults
-                        || it instanceof Step.SetClock);
+            .anyMatch(it ->
+                it instanceof Step.Read
+                    || it instanceof Step.SetManual
+                    || it instanceof Step.SetGossip
+                    || it instanceof Step.Round
+                    || it instanceof Step.SetConsistency
+                    || it instanceof Step.SetFaults
+                    || it instanceof Step.SetClock);
   }
 
   boolean isQuestion() {

@@ -58,10 +58,9 @@ public record VoteTable(String lesson, List<Question> questions) {
   String csv() {
     return CsvLine.of(HEADER)
         + questions.stream()
-            .flatMap(
-                question ->
-                    IntStream.range(0, question.options().size())
-                        .mapToObj(option -> CsvLine.of(row(question, option))))
+            .flatMap(question ->
+                IntStream.range(0, question.options().size())
+                    .mapToObj(option -> CsvLine.of(row(question, option))))
             .collect(Collectors.joining());
   }
 

@@ -87,11 +87,10 @@ final class PageClock {
   private boolean isRepairing(ClusterSnapshot now) {
     return now.position() < changes.getLast()
         && now.flights().values().stream()
-            .anyMatch(
-                flight ->
-                    !flight.waits()
-                        && flight.dueNanos() - now.atNanos() < MILLI
-                        && now.wouldChangeReceiver(flight));
+            .anyMatch(flight ->
+                !flight.waits()
+                    && flight.dueNanos() - now.atNanos() < MILLI
+                    && now.wouldChangeReceiver(flight));
   }
 
   private static long slowed(long nanos) {

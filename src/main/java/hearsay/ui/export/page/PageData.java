@@ -302,13 +302,12 @@ final class PageData {
     var before = sides;
     if (isStory && recovery.apart().isEmpty() && !before.joinedIn().isEmpty()) {
       ShownSides.joined(before.origin(), shown)
-          .ifPresent(
-              agreed -> {
-                sample(agreed, Optional.empty(), /* isAtRest= */ false);
-                lingers.set(time.millis(), true);
-                time.hold(Recovery.LINGER.toMillis());
-                lingers.set(time.millis(), false);
-              });
+          .ifPresent(agreed -> {
+            sample(agreed, Optional.empty(), /* isAtRest= */ false);
+            lingers.set(time.millis(), true);
+            time.hold(Recovery.LINGER.toMillis());
+            lingers.set(time.millis(), false);
+          });
     }
     var apart = recovery.apart().flatMap(origin -> ShownSides.joined(origin, shown));
     sample(apart.orElseGet(() -> ShownSides.of(shown)), recovery.table(), isAtRest);

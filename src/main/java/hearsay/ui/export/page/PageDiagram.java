@@ -152,11 +152,10 @@ final class PageDiagram {
     var usual = layOut(reached, labels);
     var events =
         usual.frame.events().stream()
-            .map(
-                it ->
-                    PageJson.object()
-                        .put("x", Math.round(it.x()))
-                        .put("text", describe(it.event(), labels)))
+            .map(it ->
+                PageJson.object()
+                    .put("x", Math.round(it.x()))
+                    .put("text", describe(it.event(), labels)))
             .toList();
     var legend = usual.frame.waits().isEmpty() ? List.of() : List.of("buffered", "released");
     var json = paint(usual.frame).putPOJO("signs", legend).putPOJO("events", events);

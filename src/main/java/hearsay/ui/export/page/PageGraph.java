@@ -157,11 +157,8 @@ final class PageGraph {
     }
     var links =
         NodeNames.sorted(now.nodes().keySet()).stream()
-            .map(
-                node ->
-                    now.names().name(now.displayName(node))
-                        + " "
-                        + GraphDescription.links(now, node));
+            .map(node ->
+                now.names().name(now.displayName(node)) + " " + GraphDescription.links(now, node));
     var sides = new TreeMap<>(headings).values().stream().map(SideHeading::sentence);
     return Stream.concat(sides, links).collect(Collectors.joining(". "));
   }
@@ -194,19 +191,18 @@ final class PageGraph {
     var known = new HashMap<List<Object>, CardPlan>();
     var router = new LinkRouter();
     var plans = new TreeMap<Long, CardPlan>();
-    moments.forEach(
-        (millis, moment) -> {
-          var now = moment.sides().origin();
-          var present = moment.sides().now().nodes().keySet();
-          var cards = present.size() <= InsideArea.MAX_OPENED ? present : names;
-          var plan =
-              known.computeIfAbsent(
-                  List.of(cards, now.groups(), now.seats()), _ -> area.plan(cards, now).snapped());
-          plan = area.routed(plan, now, router);
-          if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
-            plans.put(millis, plan);
-          }
-        });
+    moments.forEach((millis, moment) -> {
+      var now = moment.sides().origin();
+      var present = moment.sides().now().nodes().keySet();
+      var cards = present.size() <= InsideArea.MAX_OPENED ? present : names;
+      var plan =
+          known.computeIfAbsent(
+              List.of(cards, now.groups(), now.seats()), _ -> area.plan(cards, now).snapped());
+      plan = area.routed(plan, now, router);
+      if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
+        plans.put(millis, plan);
+      }
+    });
     return plans;
   }
 
@@ -225,10 +221,8 @@ final class PageGraph {
               it ->
                   preferred
                       .apply(it)
-                      .orElseGet(
-                          () ->
-                              it.apply(
-                                  usual, area.width(), area.height(), now, Map.of(), text(area)))
+                      .orElseGet(() ->
+                          it.apply(usual, area.width(), area.height(), now, Map.of(), text(area)))
                       .snapped());
       plan = router.route(plan, now, new Box(0, top, area.width(), area.height() - top));
       if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
@@ -244,15 +238,14 @@ final class PageGraph {
     var shown = new Track();
     plans.forEach((millis, plan) -> shown.set(millis, distinct.indexOf(plan)));
     var links = new Track();
-    moments.forEach(
-        (millis, moment) ->
-            links.set(
-                millis,
-                links(
-                    moment,
-                    area,
-                    Objects.requireNonNull(plans.floorEntry(millis)).getValue(),
-                    pictures)));
+    moments.forEach((millis, moment) ->
+        links.set(
+            millis,
+            links(
+                moment,
+                area,
+                Objects.requireNonNull(plans.floorEntry(millis)).getValue(),
+                pictures)));
     var layout = PageJson.object();
     layout.put("width", area.width()).put("height", area.height());
     var list = layout.putArray("plans");
@@ -296,14 +289,13 @@ final class PageGraph {
     var painter =
         new LinkPainter(PagePictures.PALETTE, Math.max(least, GraphPainter.linkEm(plan.metrics())));
     int picture =
-        pictures.add(
-            surface -> {
-              sides.paintIslands(surface);
-              sides.paint(surface);
-              moment.paintMerge(surface, area);
-              painter.paintLines(surface, frame, now.names());
-              painter.paintMarks(surface, frame, plan.boxes().values());
-            });
+        pictures.add(surface -> {
+          sides.paintIslands(surface);
+          sides.paint(surface);
+          moment.paintMerge(surface, area);
+          painter.paintLines(surface, frame, now.names());
+          painter.paintMarks(surface, frame, plan.boxes().values());
+        });
     return PageJson.object()
         .put("picture", picture)
         .putPOJO(

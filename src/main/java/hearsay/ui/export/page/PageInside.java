@@ -144,9 +144,8 @@ final class PageInside {
       calls.set(millis, pictures.add(surface -> lines.paint(surface, PagePictures.PALETTE)));
       var box = new Box(0, 0, plan.metrics().width(), plan.metrics().openedHeight());
       if (plan.metrics().isOpened()) {
-        moment.panels.nodes.forEach(
-            (node, panel) ->
-                parts.get(nodes.indexOf(node)).set(millis, pictures.add(area.drawing(panel, box))));
+        moment.panels.nodes.forEach((node, panel) ->
+            parts.get(nodes.indexOf(node)).set(millis, pictures.add(area.drawing(panel, box))));
       }
     }
     layout

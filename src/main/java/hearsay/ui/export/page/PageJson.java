@@ -18,13 +18,12 @@ final class PageJson {
     var table = object();
     var fields = table.putArray("fields");
     var rows = table.putArray("rows");
-    objects.forEachOrdered(
-        object -> {
-          if (fields.isEmpty()) {
-            object.propertyNames().forEach(fields::add);
-          }
-          rows.addArray().addAll(object.values());
-        });
+    objects.forEachOrdered(object -> {
+      if (fields.isEmpty()) {
+        object.propertyNames().forEach(fields::add);
+      }
+      rows.addArray().addAll(object.values());
+    });
     return table;
   }
 }

@@ -58,12 +58,11 @@ final class PageLegend {
     var entries =
         SIGNS.stream()
             .filter(it -> !it.cause.isEmpty() && causes.contains(it.cause))
-            .map(
-                it ->
-                    ("<span><svg viewBox=\"-10 -10 20 20\" aria-hidden=\"true\">"
-                            + "<path class=\"%s\" d=\"%s\" stroke-width=\"2\"/></svg>%s</span>")
-                        .formatted(
-                            it.style, it.path, SvgSurface.escaped(texts.path(it.key).asString())));
+            .map(it ->
+                ("<span><svg viewBox=\"-10 -10 20 20\" aria-hidden=\"true\">"
+                        + "<path class=\"%s\" d=\"%s\" stroke-width=\"2\"/></svg>%s</span>")
+                    .formatted(
+                        it.style, it.path, SvgSurface.escaped(texts.path(it.key).asString())));
     var rounds = Texts.of(Shade.class, "rounds");
     var round = SvgSurface.escaped(rounds.get("heard.disc", 3) + ": " + rounds.get("heard", 3));
     return Stream.concat(

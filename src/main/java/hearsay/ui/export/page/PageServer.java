@@ -59,13 +59,12 @@ final class PageServer {
       crashes.keySet().removeAll(discovery.registeredNodes());
       long lifetime = DiscoverySnapshot.lifetime(now.replicaCount()).toMillis();
       var heard = new HashMap<String, Long>();
-      crashes.forEach(
-          (node, it) ->
-              heard.put(
-                  node,
-                  it.press == press
-                      ? -Math.min(millis - it.millis, lifetime - 1)
-                      : -lifetime * (press - it.press)));
+      crashes.forEach((node, it) ->
+          heard.put(
+              node,
+              it.press == press
+                  ? -Math.min(millis - it.millis, lifetime - 1)
+                  : -lifetime * (press - it.press)));
       return Optional.of(new ServerList(now, discovery, heard).at(0));
     }
     if (list == null || !discovery.equals(listed)) {

@@ -24,11 +24,10 @@ final class PageSprites {
     return motions.indexOf(
         motion.sprites().stream()
             .filter(it -> it.keys().getLast().time() > from && it.keys().getFirst().time() < until)
-            .flatMap(
-                it ->
-                    Stream.of(
-                        pictures.add(surface -> it.figure().accept(surface, new Point(0, 0))),
-                        paths.indexOf(path(it.keys(), from, until))))
+            .flatMap(it ->
+                Stream.of(
+                    pictures.add(surface -> it.figure().accept(surface, new Point(0, 0))),
+                    paths.indexOf(path(it.keys(), from, until))))
             .toList());
   }
 

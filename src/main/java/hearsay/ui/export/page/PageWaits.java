@@ -78,10 +78,9 @@ final class PageWaits {
       return;
     }
     areCutsChanged = false;
-    open.forEach(
-        (frame, wait) ->
-            wait.untilMillis =
-                frames.contains(frame) ? Long.MAX_VALUE : Math.min(millis, wait.untilMillis));
+    open.forEach((frame, wait) ->
+        wait.untilMillis =
+            frames.contains(frame) ? Long.MAX_VALUE : Math.min(millis, wait.untilMillis));
     open.keySet().retainAll(frames);
     for (var message : now.waiting()) {
       if (!open.containsKey(message.frame())) {
@@ -137,15 +136,14 @@ final class PageWaits {
       }
     }
     return waits.stream()
-        .map(
-            it ->
-                PageJson.object()
-                    .put("since", it.sinceMillis)
-                    .put("until", it.untilMillis)
-                    .put("isLost", it.isLost)
-                    .put("from", nodes.indexOf(it.link.from()))
-                    .put("to", nodes.indexOf(it.link.to()))
-                    .putPOJO("places", places.getOrDefault(it, new Track()).json()))
+        .map(it ->
+            PageJson.object()
+                .put("since", it.sinceMillis)
+                .put("until", it.untilMillis)
+                .put("isLost", it.isLost)
+                .put("from", nodes.indexOf(it.link.from()))
+                .put("to", nodes.indexOf(it.link.to()))
+                .putPOJO("places", places.getOrDefault(it, new Track()).json()))
         .toList();
   }
 }

@@ -23,10 +23,9 @@ final class PageWords {
   /// Adds the fields of the next press to its JSON object.
   void add(PagePress press, ObjectNode json) {
     var words = press.words();
-    words.ifPresent(
-        it ->
-            json.put("words", withLinks(it.text()))
-                .put("kind", it.kind().name().toLowerCase(Locale.ROOT)));
+    words.ifPresent(it ->
+        json.put("words", withLinks(it.text()))
+            .put("kind", it.kind().name().toLowerCase(Locale.ROOT)));
     isBoardOnly |= press.board().isAlone();
     if (!press.board().lines().isEmpty()) {
       var lines = press.board().lines().stream().map(Direction::marked).toList();

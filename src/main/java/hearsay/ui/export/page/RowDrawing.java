@@ -29,11 +29,10 @@ record RowDrawing(Markup svg, double em) {
   /// A version becomes a cell, so that its changes are outlined.
   private static List<Cell> entries(CardContent content) {
     return content.rows(Kind.ENTRIES, Kind.BAR, Kind.VERSION).stream()
-        .flatMap(
-            row ->
-                row.kind() == Kind.VERSION
-                    ? Stream.of(Cell.of(row.label(), Cell.NEUTRAL))
-                    : row.cells().stream())
+        .flatMap(row ->
+            row.kind() == Kind.VERSION
+                ? Stream.of(Cell.of(row.label(), Cell.NEUTRAL))
+                : row.cells().stream())
         .toList();
   }
 

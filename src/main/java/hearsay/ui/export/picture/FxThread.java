@@ -57,11 +57,10 @@ public final class FxThread {
   }
 
   public static void run(Runnable task) {
-    get(
-        () -> {
-          task.run();
-          return true;
-        });
+    get(() -> {
+      task.run();
+      return true;
+    });
   }
 
   /// Waits until a condition holds, checking it on every JavaFX pulse. `what` describes the

@@ -72,14 +72,13 @@ public final class PracticeSheet {
     count++;
     try {
       FxThread.start();
-      return FxThread.get(
-          () -> {
-            var figure = figure(handout);
-            questions.append(section(handout, figure, false));
-            solutions.append(section(handout, figure, true));
-            var warning = figure.warning();
-            return warning.isEmpty() ? "" : TEXTS.get("warning", count, warning);
-          });
+      return FxThread.get(() -> {
+        var figure = figure(handout);
+        questions.append(section(handout, figure, false));
+        solutions.append(section(handout, figure, true));
+        var warning = figure.warning();
+        return warning.isEmpty() ? "" : TEXTS.get("warning", count, warning);
+      });
     } catch (FxThread.Failure e) {
       throw new IOException(e.getMessage(), e);
     }

@@ -19,18 +19,11 @@ final class CardMenuButton extends Button {
     setFocusTraversable(false);
     setAccessibleText(TEXTS.get("menu.open", title));
     Tooltips.install(this, () -> TEXTS.get("menu.open", title));
-    setOnAction(
-        _ -> {
-          var at = localToScreen(0, getHeight());
-          fireEvent(
-              new ContextMenuEvent(
-                  ContextMenuEvent.CONTEXT_MENU_REQUESTED,
-                  0,
-                  0,
-                  at.getX(),
-                  at.getY(),
-                  false,
-                  null));
-        });
+    setOnAction(_ -> {
+      var at = localToScreen(0, getHeight());
+      fireEvent(
+          new ContextMenuEvent(
+              ContextMenuEvent.CONTEXT_MENU_REQUESTED, 0, 0, at.getX(), at.getY(), false, null));
+    });
   }
 }

@@ -242,13 +242,11 @@ public final class CardPane extends Pane {
       pixels.dropCover();
     } else if (!next.equals(painted)) {
       var current = models;
-      pixels.drawCover(
-          surface ->
-              discs.forEach(
-                  disc ->
-                      surface.named(
-                          () -> Objects.requireNonNull(current.get(disc.name())).accessibleText(),
-                          () -> disc.paint(surface, palette, next.isAgreed()))));
+      pixels.drawCover(surface ->
+          discs.forEach(disc ->
+              surface.named(
+                  () -> Objects.requireNonNull(current.get(disc.name())).accessibleText(),
+                  () -> disc.paint(surface, palette, next.isAgreed()))));
     }
     painted = next;
   }

@@ -33,12 +33,11 @@ public final class CardPopover extends Pane {
     setPickOnBounds(false);
     selectionState
         .selectedNodeProperty()
-        .subscribe(
-            (_, selected) -> {
-              if (selected.isEmpty()) {
-                close();
-              }
-            });
+        .subscribe((_, selected) -> {
+          if (selected.isEmpty()) {
+            close();
+          }
+        });
   }
 
   /// Sets the place at which the next [#show] puts the card; null to open it beside a clicked disc.

@@ -55,11 +55,10 @@ final class DiscFace implements CardFace {
     disc.setId("open-" + node);
     disc.getStyleClass().setAll("disc");
     disc.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
-    disc.setOnAction(
-        any -> {
-          disc.setTooltip(null); // it would cover the popover, which has the same information
-          open.run();
-        });
+    disc.setOnAction(any -> {
+      disc.setTooltip(null); // it would cover the popover, which has the same information
+      open.run();
+    });
     disc.setOnMouseEntered(any -> installTooltip());
     disc.setMinSize(0, 0);
     disc.setMaxSize(Double.MAX_VALUE, Double.MAX_VALUE);

@@ -62,15 +62,14 @@ public final class OpenedCards {
     if (isReplaying()) {
       model.onMotion();
     }
-    parts.forEach(
-        (node, part) -> {
-          var panel = part.panel();
-          var later =
-              panel == null ? null : NodePanels.at(panel, now.snapshot(), node, now.clusterNanos());
-          if (later != null && !later.equals(panel)) {
-            part.show(later);
-          }
-        });
+    parts.forEach((node, part) -> {
+      var panel = part.panel();
+      var later =
+          panel == null ? null : NodePanels.at(panel, now.snapshot(), node, now.clusterNanos());
+      if (later != null && !later.equals(panel)) {
+        part.show(later);
+      }
+    });
     boolean isDue =
         second != now.second()
             || replayed.keySet().stream()
@@ -112,13 +111,12 @@ public final class OpenedCards {
       return;
     }
     var part =
-        card.openedPart(
-            () ->
-                new OpenedPart(
-                    node,
-                    shown.title(),
-                    () -> model.nodes().crash(node),
-                    () -> model.choice().askForLog(true)));
+        card.openedPart(() ->
+            new OpenedPart(
+                node,
+                shown.title(),
+                () -> model.nodes().crash(node),
+                () -> model.choice().askForLog(true)));
     parts.put(node, part);
     place(part, metrics, shown, now);
     var concealed = model.presentation().get().concealed();

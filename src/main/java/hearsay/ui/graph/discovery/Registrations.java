@@ -42,9 +42,8 @@ public record Registrations(List<Call> calls, Box server, double em) {
       ClusterSnapshot now, Function<String, @Nullable Box> cards, Box server, double em) {
     var calls =
         now.awaitingPeers().reversed().stream()
-            .flatMap(
-                node ->
-                    Stream.ofNullable(cards.apply(node)).map(card -> call(now, node, card, server)))
+            .flatMap(node ->
+                Stream.ofNullable(cards.apply(node)).map(card -> call(now, node, card, server)))
             .limit(MAX_CALLS)
             .toList();
     return calls.isEmpty() ? NONE : new Registrations(calls, server, em);

@@ -34,11 +34,10 @@ public final class ServerButton extends Button {
     getStyleClass().setAll("server");
     setManaged(false);
     setPickOnBounds(true);
-    setOnAction(
-        _ -> {
-          leave(); // the tooltip would cover the result
-          discovery.toggleDiscovery();
-        });
+    setOnAction(_ -> {
+      leave(); // the tooltip would cover the result
+      discovery.toggleDiscovery();
+    });
     addEventHandler(MouseEvent.MOUSE_MOVED, this::hover);
     addEventHandler(MouseEvent.MOUSE_EXITED, _ -> leave());
     // Keep mouse events from the knife and the background.

@@ -131,10 +131,9 @@ public final class LandingMarks {
     var size = small.bounds(token.content(), route.start());
     double word = small.titleBounds(token.words(), route.start()).width();
     return DoubleStream.of(0.5, 0.65, 0.35, 0.8, 0.2)
-        .mapToObj(
-            it ->
-                Box.around(
-                    route.at(it), Math.max(word, size.width()), size.height() + 1.2 * stage.em()))
+        .mapToObj(it ->
+            Box.around(
+                route.at(it), Math.max(word, size.width()), size.height() + 1.2 * stage.em()))
         .map(stage::inside)
         .min(comparingDouble(it -> it.overlapArea(others)))
         .orElseThrow();

@@ -65,9 +65,8 @@ public record MessageHits(
   public Optional<LinkLine> linkOfBadge(Point point) {
     return badgeAt(point)
         .map(dot -> flights.link(dot).undirected())
-        .flatMap(
-            pair ->
-                links.lines().stream().filter(it -> it.pair().undirected().equals(pair)).findAny());
+        .flatMap(pair ->
+            links.lines().stream().filter(it -> it.pair().undirected().equals(pair)).findAny());
   }
 
   private Optional<Integer> badgeAt(Point point) {
@@ -75,11 +74,10 @@ public record MessageHits(
   }
 
   private Optional<Integer> arrowheadAt(Point point) {
-    return badge(
-        (dot, box) ->
-            box.grown(painter.arrowLength()).contains(point)
-                && flights.route(dot).nearestFraction(point)
-                    > flights.route(dot).nearestFraction(box.center()));
+    return badge((dot, box) ->
+        box.grown(painter.arrowLength()).contains(point)
+            && flights.route(dot).nearestFraction(point)
+                > flights.route(dot).nearestFraction(box.center()));
   }
 
   private Optional<Integer> badge(BiPredicate<Integer, Box> isHit) {

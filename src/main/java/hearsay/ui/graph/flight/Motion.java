@@ -206,17 +206,16 @@ public final class Motion {
     int count = token.comparisons().size();
     var wanted =
         IntStream.range(0, token.isCrowded() || count > MAX_PAIRS ? 0 : count)
-            .mapToObj(
-                i -> {
-                  var tile = tile(i);
-                  var slot = slot(token.receiver(), i).center();
-                  double width = 2 * tile.width() + badges.signWidth();
-                  return new Box(
-                      slot.x() + tile.width() / 2 - width,
-                      slot.y() - tile.height() / 2,
-                      width,
-                      tile.height());
-                })
+            .mapToObj(i -> {
+              var tile = tile(i);
+              var slot = slot(token.receiver(), i).center();
+              double width = 2 * tile.width() + badges.signWidth();
+              return new Box(
+                  slot.x() + tile.width() / 2 - width,
+                  slot.y() - tile.height() / 2,
+                  width,
+                  tile.height());
+            })
             .toList();
     return stage.inRow(wanted, badges.signWidth() / 2);
   }
@@ -273,11 +272,10 @@ public final class Motion {
     var comparison = token.comparisons().get(index);
     var offset = place.center();
     var keys = new ArrayList<Keyframe>();
-    travel.forEach(
-        it ->
-            keys.add(
-                new Keyframe(
-                    it.time(), new Point(it.at().x() + offset.x(), it.at().y() + offset.y()), 1)));
+    travel.forEach(it ->
+        keys.add(
+            new Keyframe(
+                it.time(), new Point(it.at().x() + offset.x(), it.at().y() + offset.y()), 1)));
     if (keys.getFirst().time() == 0) {
       keys.set(0, new Keyframe(0, slot(token.sender(), index).center(), 1));
     }

@@ -71,10 +71,9 @@ public record Box(double x, double y, double width, double height) {
   public double overlapArea(Collection<Box> others) {
     return others.stream()
         .filter(this::overlaps)
-        .mapToDouble(
-            other ->
-                (Math.min(right(), other.right()) - Math.max(x, other.x))
-                    * (Math.min(bottom(), other.bottom()) - Math.max(y, other.y)))
+        .mapToDouble(other ->
+            (Math.min(right(), other.right()) - Math.max(x, other.x))
+                * (Math.min(bottom(), other.bottom()) - Math.max(y, other.y)))
         .sum();
   }
 

@@ -56,10 +56,8 @@ final class Rounding {
     var route = Route.through(curve);
     return route.distance(corner) <= 0.6 * spacing
         && cards.stream()
-            .noneMatch(
-                card ->
-                    route.crosses(
-                        card.grown(Math.min(0.6 * spacing, 0.6 * distance(corner, card)))));
+            .noneMatch(card ->
+                route.crosses(card.grown(Math.min(0.6 * spacing, 0.6 * distance(corner, card)))));
   }
 
   private static double distance(Point point, Box card) {

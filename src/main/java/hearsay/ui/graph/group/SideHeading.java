@@ -67,11 +67,10 @@ public record SideHeading(String name, String former, String value, List<Note> n
     var note =
         Optional.of(running)
             .filter(it -> !it.members().isEmpty() && !lag.snapshot().nodes().isEmpty())
-            .flatMap(
-                it ->
-                    lag.heldIfLacking(it)
-                        .map(held -> updates(Wording.LACKS, now, held, lag.existing()))
-                        .or(() -> received(sides, side)));
+            .flatMap(it ->
+                lag.heldIfLacking(it)
+                    .map(held -> updates(Wording.LACKS, now, held, lag.existing()))
+                    .or(() -> received(sides, side)));
     return new SideHeading(
         SideNames.title(sides.origin(), side),
         value.equals(former) ? "" : former,

@@ -140,14 +140,13 @@ final class LogHistory implements JournalCursor.Reader {
     var written = new ArrayList<Stored>();
     written.add(earlier.getValue().snapshot);
     JournalPages.forward(journal, earlier.getKey(), position)
-        .forEach(
-            entry -> {
-              if (entry.event() instanceof JournalEvent.LogAppended record
-                  && record.node().equals(found.node())
-                  && record.record() > earlier.getValue().lastNumber) {
-                written.add(new Stored(record.changed(), false, entry.atNanos()));
-              }
-            });
+        .forEach(entry -> {
+          if (entry.event() instanceof JournalEvent.LogAppended record
+              && record.node().equals(found.node())
+              && record.record() > earlier.getValue().lastNumber) {
+            written.add(new Stored(record.changed(), false, entry.atNanos()));
+          }
+        });
     return LogReplay.of(written, found, journal.snapshotAt(position));
   }
 }

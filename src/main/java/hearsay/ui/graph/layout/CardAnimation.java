@@ -76,14 +76,12 @@ final class CardAnimation {
             all.stream().mapToDouble(box -> box.center().y()).average().orElse(0));
     var boxes = new LinkedHashMap<String, Box>();
     end.boxes()
-        .forEach(
-            (name, box) -> {
-              var left = start.boxes().get(name);
-              var first = left == null ? middle.toward(box.center(), START) : left.center();
-              boxes.put(
-                  name,
-                  Box.around(first.toward(box.center(), fraction), box.width(), box.height()));
-            });
+        .forEach((name, box) -> {
+          var left = start.boxes().get(name);
+          var first = left == null ? middle.toward(box.center(), START) : left.center();
+          boxes.put(
+              name, Box.around(first.toward(box.center(), fraction), box.width(), box.height()));
+        });
     var islands =
         end.islands().isEmpty()
             ? between(List.of(), start.islands(), 1 - fraction)

@@ -119,10 +119,8 @@ public final class CardLayout {
       plan =
           sizes.stream()
               .skip(sizes.indexOf(undragged.metrics()))
-              .flatMap(
-                  metrics ->
-                      planOf(metrics, part -> dragged(part, undragged, positions, metrics))
-                          .stream())
+              .flatMap(metrics ->
+                  planOf(metrics, part -> dragged(part, undragged, positions, metrics)).stream())
               .findFirst();
     }
     return plan.orElseGet(this::fallbackGrid);

@@ -141,10 +141,9 @@ public final class ClusterLayout {
     var gap = metrics.em() / 2;
     return steps(gap, height - metrics.height() - gap, metrics.em())
         .boxed()
-        .flatMap(
-            y ->
-                steps(gap, width - metrics.width() - gap, metrics.em())
-                    .mapToObj(x -> new Box(x, y, metrics.width(), metrics.height())))
+        .flatMap(y ->
+            steps(gap, width - metrics.width() - gap, metrics.em())
+                .mapToObj(x -> new Box(x, y, metrics.width(), metrics.height())))
         .filter(box -> taken.stream().noneMatch(card -> card.grown(gap).overlaps(box)))
         .findFirst();
   }

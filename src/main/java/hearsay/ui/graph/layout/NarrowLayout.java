@@ -55,11 +55,10 @@ public final class NarrowLayout {
     }
     var free = new Box(0, arrangement.top(), area.width(), area.height() - arrangement.top());
     return sizes(CardForm.of(snapshot), names.size()).stream()
-        .flatMap(
-            size ->
-                arrangement.seats().isEmpty()
-                    ? together(size, free, NodeNames.sorted(names), snapshot)
-                    : apart(size, free, arrangement, snapshot))
+        .flatMap(size ->
+            arrangement.seats().isEmpty()
+                ? together(size, free, NodeNames.sorted(names), snapshot)
+                : apart(size, free, arrangement, snapshot))
         .findFirst();
   }
 
@@ -111,12 +110,11 @@ public final class NarrowLayout {
   private static Stream<CardPlan> apart(
       CardMetrics size, Box free, Arrangement arrangement, ClusterSnapshot snapshot) {
     return Stream.of(false, true)
-        .flatMap(
-            isStacked -> {
-              var shapes = new IslandShapes(arrangement.seats(), snapshot, isStacked);
-              return IslandFrames.candidates(arrangement, free.grown(MARGIN), isStacked).stream()
-                  .flatMap(islands -> place(size, shapes.parts(islands), islands).stream());
-            });
+        .flatMap(isStacked -> {
+          var shapes = new IslandShapes(arrangement.seats(), snapshot, isStacked);
+          return IslandFrames.candidates(arrangement, free.grown(MARGIN), isStacked).stream()
+              .flatMap(islands -> place(size, shapes.parts(islands), islands).stream());
+        });
   }
 
   private static Optional<CardPlan> place(

@@ -164,9 +164,8 @@ final class OpenedLayout {
   /// The greatest width of a card that leaves a gap between all neighbours, in pixels.
   private double widest(double gapEms, double em) {
     return groups.stream()
-        .mapToDouble(
-            it ->
-                (it.area().width() - (2 * MARGIN + (columns(it) - 1) * gapEms) * em) / columns(it))
+        .mapToDouble(it ->
+            (it.area().width() - (2 * MARGIN + (columns(it) - 1) * gapEms) * em) / columns(it))
         .min()
         .orElseThrow();
   }

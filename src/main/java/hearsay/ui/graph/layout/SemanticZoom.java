@@ -46,15 +46,13 @@ public final class SemanticZoom {
     var seen = new LinkedHashMap<String, Box>();
     whole
         .boxes()
-        .forEach(
-            (name, box) -> {
-              var size = name.equals(CollapsedNodes.NAME) ? collapsed : metrics;
-              var center = box.center();
-              var at =
-                  new Point(
-                      graphBounds.x() + center.x() * zoom, graphBounds.y() + center.y() * zoom);
-              seen.put(name, Box.around(at, size.width(), size.height()));
-            });
+        .forEach((name, box) -> {
+          var size = name.equals(CollapsedNodes.NAME) ? collapsed : metrics;
+          var center = box.center();
+          var at =
+              new Point(graphBounds.x() + center.x() * zoom, graphBounds.y() + center.y() * zoom);
+          seen.put(name, Box.around(at, size.width(), size.height()));
+        });
     var islands =
         whole.islands().stream()
             .map(it -> it.in(transform(it.frame(), zoom, graphBounds)))

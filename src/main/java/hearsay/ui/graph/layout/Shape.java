@@ -30,11 +30,10 @@ interface Shape {
   static Shape at(List<Point> fractions) {
     return (_, width, height, cell) ->
         fractions.stream()
-            .map(
-                at ->
-                    new Point(
-                        width / 2 + (at.x() - 0.5) * Math.max(0, width - cell.width()),
-                        height / 2 + (at.y() - 0.5) * Math.max(0, height - cell.height())))
+            .map(at ->
+                new Point(
+                    width / 2 + (at.x() - 0.5) * Math.max(0, width - cell.width()),
+                    height / 2 + (at.y() - 0.5) * Math.max(0, height - cell.height())))
             .toList();
   }
 

@@ -84,17 +84,14 @@ final class StableLayout {
     var metrics = fresh.metrics();
     var scaled =
         names.stream()
-            .map(
-                name -> {
-                  var at = dragged.get(name);
-                  return at == null
-                      ? earlier.box(name).center()
-                      : new Point(at[0] * from.width(), at[1] * from.height());
-                })
-            .map(
-                at ->
-                    new Point(
-                        at.x() * to.width() / from.width(), at.y() * to.height() / from.height()))
+            .map(name -> {
+              var at = dragged.get(name);
+              return at == null
+                  ? earlier.box(name).center()
+                  : new Point(at[0] * from.width(), at[1] * from.height());
+            })
+            .map(at ->
+                new Point(at.x() * to.width() / from.width(), at.y() * to.height() / from.height()))
             .map(at -> Box.around(at, metrics.width(), metrics.height()))
             .map(box -> box.clampedTo(to.width(), to.height(), MARGIN))
             .toList();

@@ -124,16 +124,13 @@ public final class Legend extends Pane {
     setItems(
         Stream.of(Symbol.values())
             .filter(seen::contains)
-            .flatMap(
-                symbol ->
-                    Stream.concat(
-                        Stream.ofNullable(
-                            hasOperations
-                                ? operationItem(symbol, sample)
-                                : item(symbol, type, hasBadges)),
-                        symbol == Symbol.VERSION && type != null
-                            ? rowItems(sample)
-                            : Stream.empty()))
+            .flatMap(symbol ->
+                Stream.concat(
+                    Stream.ofNullable(
+                        hasOperations
+                            ? operationItem(symbol, sample)
+                            : item(symbol, type, hasBadges)),
+                    symbol == Symbol.VERSION && type != null ? rowItems(sample) : Stream.empty()))
             .map(it -> new Item(it.name(), it.style(), cluster.names().in(it.sample())))
             .toList());
   }

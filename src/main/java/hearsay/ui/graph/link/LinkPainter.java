@@ -113,10 +113,8 @@ public final class LinkPainter {
     var alone = Argb.faded(palette.link(), opacity * (branches.isEmpty() ? clear : BEYOND_TREE));
     frame.lines().stream()
         .filter(line -> line.weight() == LinkWeight.FAINT)
-        .forEach(
-            line ->
-                line.route()
-                    .draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
+        .forEach(line ->
+            line.route().draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
     var tree =
         Argb.faded(palette.muted(), clear * TREE_OPACITY_BUDGET / Math.max(1, branches.size()));
     var cuts = shown.stream().filter(LinkLine::isCut).toList();
@@ -133,9 +131,8 @@ public final class LinkPainter {
         .forEach(line -> line.route().draw(surface, 1.25 * thickness, tree));
     shown.stream()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
-        .forEach(
-            line ->
-                surface.named(() -> names.in(name(line)), () -> line(surface, line, tree, frame)));
+        .forEach(line ->
+            surface.named(() -> names.in(name(line)), () -> line(surface, line, tree, frame)));
   }
 
   private void paintFaintCuts(Surface surface, LinkFrame frame, ProcessNames names, int count) {

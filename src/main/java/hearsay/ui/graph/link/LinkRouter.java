@@ -75,9 +75,8 @@ public final class LinkRouter {
     return pairs.stream()
         .filter(pair -> plan.find(pair.from()) != null && plan.find(pair.to()) != null)
         .sorted(
-            Comparator.comparingDouble(
-                    (Link pair) ->
-                        plan.box(pair.from()).center().distance(plan.box(pair.to()).center()))
+            Comparator.comparingDouble((Link pair) ->
+                    plan.box(pair.from()).center().distance(plan.box(pair.to()).center()))
                 .thenComparing(Link::from)
                 .thenComparing(Link::to))
         .toList();

@@ -114,13 +114,12 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
       return row.cells();
     }
     return IntStream.range(0, row.cells().size())
-        .mapToObj(
-            i -> {
-              var column = table.columns().get(i);
-              var cell = row.cells().get(i);
-              var text = column.label() + (column.isSubtracted() ? ": −" : ": ") + cell.text();
-              return new Cell(text, cell.fate(), column.colour());
-            })
+        .mapToObj(i -> {
+          var column = table.columns().get(i);
+          var cell = row.cells().get(i);
+          var text = column.label() + (column.isSubtracted() ? ": −" : ": ") + cell.text();
+          return new Cell(text, cell.fate(), column.colour());
+        })
         .toList();
   }
 

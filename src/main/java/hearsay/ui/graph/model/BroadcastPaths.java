@@ -73,10 +73,8 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
 
   private static Map<String, String> parents(String origin, Set<Link> eager) {
     var next = new HashMap<String, TreeSet<String>>();
-    eager.forEach(
-        link ->
-            next.computeIfAbsent(link.from(), any -> new TreeSet<>(NodeNames.ORDER))
-                .add(link.to()));
+    eager.forEach(link ->
+        next.computeIfAbsent(link.from(), any -> new TreeSet<>(NodeNames.ORDER)).add(link.to()));
     var parents = new LinkedHashMap<String, String>();
     var senders = new ArrayDeque<>(List.of(origin));
     while (!senders.isEmpty()) {

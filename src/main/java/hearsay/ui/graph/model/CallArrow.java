@@ -58,19 +58,17 @@ public record CallArrow(Link link, Kind kind, boolean isReply, double lane) {
 
   static List<CallArrow> of(Map<Link, GossipCall> calls) {
     var arrows = new ArrayList<CallArrow>();
-    calls.forEach(
-        (link, call) -> {
-          var hasReply = call.reply() == Progress.USEFUL || call.reply() == Progress.LOST;
-          // Two nodes that call each other keep to their right, each with its reply further out.
-          // Otherwise the latest message has the middle, along which it moves.
-          var lane = calls.containsKey(link.reversed()) ? 0.5 : hasReply ? -1 : 0;
-          var isAnswered = call.call() == Progress.ARRIVED && call.isUseful();
-          arrows.add(
-              new CallArrow(link, isAnswered ? Kind.ASKED : kindOf(call.call()), false, lane));
-          if (hasReply) {
-            arrows.add(new CallArrow(link.reversed(), kindOf(call.reply()), true, -(lane + 1)));
-          }
-        });
+    calls.forEach((link, call) -> {
+      var hasReply = call.reply() == Progress.USEFUL || call.reply() == Progress.LOST;
+      // Two nodes that call each other keep to their right, each with its reply further out.
+      // Otherwise the latest message has the middle, along which it moves.
+      var lane = calls.containsKey(link.reversed()) ? 0.5 : hasReply ? -1 : 0;
+      var isAnswered = call.call() == Progress.ARRIVED && call.isUseful();
+      arrows.add(new CallArrow(link, isAnswered ? Kind.ASKED : kindOf(call.call()), false, lane));
+      if (hasReply) {
+        arrows.add(new CallArrow(link.reversed(), kindOf(call.reply()), true, -(lane + 1)));
+      }
+    });
     arrows.sort(BACK_TO_FRONT);
     return arrows;
   }

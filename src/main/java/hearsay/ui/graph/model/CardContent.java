@@ -134,12 +134,9 @@ public record CardContent(
     var cells =
         row.cells().stream()
             .filter(cell -> !cell.is(Mark.UNKNOWN))
-            .map(
-                it ->
-                    it.with(
-                        it.marks().stream()
-                            .filter(OWN_MARKS::contains)
-                            .collect(Collectors.toSet())));
+            .map(it ->
+                it.with(
+                    it.marks().stream().filter(OWN_MARKS::contains).collect(Collectors.toSet())));
     return row.with(cells.toList());
   }
 

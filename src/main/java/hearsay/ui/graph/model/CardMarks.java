@@ -77,12 +77,11 @@ public record CardMarks(
   /// @param replayed for each opened node, the states that its replay has passed, if it has one
   public CardMarks withReplays(Map<String, List<ReplicaState>> replayed) {
     var earlier = new HashMap<>(earlierStates);
-    replayed.forEach(
-        (node, states) -> {
-          if (!states.isEmpty()) {
-            earlier.put(node, states.get(Math.max(0, states.size() - 2)));
-          }
-        });
+    replayed.forEach((node, states) -> {
+      if (!states.isEmpty()) {
+        earlier.put(node, states.get(Math.max(0, states.size() - 2)));
+      }
+    });
     return new CardMarks(earlier, pointedAt, isStateHidden, clockMillis, lag, shades, replayed);
   }
 

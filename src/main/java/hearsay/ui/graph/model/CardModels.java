@@ -319,9 +319,8 @@ public final class CardModels {
     return (isSumRight || Verdict.of(snapshot).isConverged())
         && snapshot.nodes().values().stream()
             .filter(node -> node.isExternal() && node.hasKnownValue() && !snapshot.isGone(node))
-            .allMatch(
-                node ->
-                    node.shownHash().equals(own.shownHash())
-                        && !snapshot.external().isUnreachable(node));
+            .allMatch(node ->
+                node.shownHash().equals(own.shownHash())
+                    && !snapshot.external().isUnreachable(node));
   }
 }

@@ -109,9 +109,8 @@ public record CardPlan(
     var height = REQUEST_LABEL_EM * metrics.em();
     return boxes.values().stream()
         .filter(_ -> metrics.size() != CardSize.DOT)
-        .map(
-            card ->
-                new Box(card.x() - card.width() / 8, card.bottom(), 1.25 * card.width(), height))
+        .map(card ->
+            new Box(card.x() - card.width() / 8, card.bottom(), 1.25 * card.width(), height))
         .toList();
   }
 

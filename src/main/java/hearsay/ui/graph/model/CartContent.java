@@ -50,16 +50,15 @@ public record CartContent(List<Slot> slots, String time, String clock) {
   CartContent withoutAnomalies() {
     var plain =
         slots.stream()
-            .map(
-                it ->
-                    new Slot(
-                        it.item,
-                        it.isInCart,
-                        it.isRemovable,
-                        it.dots,
-                        it.isChanged,
-                        Anomaly.NONE,
-                        null));
+            .map(it ->
+                new Slot(
+                    it.item,
+                    it.isInCart,
+                    it.isRemovable,
+                    it.dots,
+                    it.isChanged,
+                    Anomaly.NONE,
+                    null));
     return new CartContent(plain.toList(), time, clock);
   }
 

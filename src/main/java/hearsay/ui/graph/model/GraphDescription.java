@@ -36,11 +36,10 @@ public final class GraphDescription {
         ? crashes(now) + TEXTS.get("heard.many", nodes.size())
         : nodes.values().stream()
             .sorted((one, other) -> NodeNames.ORDER.compare(one.name(), other.name()))
-            .map(
-                node ->
-                    Stream.of(value(now, node), links(now, node.name()))
-                        .filter(part -> !part.isEmpty())
-                        .collect(Collectors.joining(", ", "", ".")))
+            .map(node ->
+                Stream.of(value(now, node), links(now, node.name()))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining(", ", "", ".")))
             .collect(Collectors.joining(" ", crashes(now), calls(now)));
   }
 

@@ -66,15 +66,14 @@ public final class GraphFocus {
       }
     }
     FocusTraversal.next(boxes, from, dx, dy)
-        .ifPresent(
-            name -> {
-              var button = buttons.get(name);
-              if (button == null) {
-                focus(name);
-              } else {
-                button.requestFocus();
-              }
-            });
+        .ifPresent(name -> {
+          var button = buttons.get(name);
+          if (button == null) {
+            focus(name);
+          } else {
+            button.requestFocus();
+          }
+        });
     event.consume();
   }
 

@@ -75,11 +75,10 @@ final class ActionBar extends VBox {
     return candidates.stream()
         .filter(box -> ChipLayout.isFree(box.grown(GAP), taken))
         .findFirst()
-        .or(
-            () ->
-                candidates.stream()
-                    .filter(box -> !box.overlaps(own) && box.grown(2 * STEP).overlaps(own))
-                    .min(Comparator.comparingDouble(box -> box.overlapArea(taken))))
+        .or(() ->
+            candidates.stream()
+                .filter(box -> !box.overlaps(own) && box.grown(2 * STEP).overlaps(own))
+                .min(Comparator.comparingDouble(box -> box.overlapArea(taken))))
         .orElse(candidates.getFirst());
   }
 

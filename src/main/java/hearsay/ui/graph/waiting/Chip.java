@@ -101,11 +101,10 @@ record Chip(
 
   private String contentText() {
     return content.cells().stream()
-        .map(
-            cell ->
-                content.form() == MessageContent.Form.LINES
-                    ? cell.figure() + " " + cell.label()
-                    : cell.label() + " " + cell.figure())
+        .map(cell ->
+            content.form() == MessageContent.Form.LINES
+                ? cell.figure() + " " + cell.label()
+                : cell.label() + " " + cell.figure())
         .map(String::strip)
         .collect(Collectors.joining(", "));
   }

@@ -108,10 +108,9 @@ final class ChipControls extends Pane {
     // Time stands still in the past, so a guard would never expire there.
     guards
         .entrySet()
-        .removeIf(
-            it ->
-                (!isLive || Math.abs(nanos - it.getValue()) > GUARD_NANOS)
-                    && getChildren().remove(it.getKey()));
+        .removeIf(it ->
+            (!isLive || Math.abs(nanos - it.getValue()) > GUARD_NANOS)
+                && getChildren().remove(it.getKey()));
   }
 
   private void activateAfter(Duration duration, @Nullable ChipButton button) {
@@ -170,22 +169,20 @@ final class ChipControls extends Pane {
             }
           });
       setOnAction(_ -> commands.deliver(this.chip.message()));
-      setOnMouseEntered(
-          _ -> {
-            if (active == null) {
-              activate(this);
-            } else {
-              activateAfter(SWITCH, this);
-            }
-          });
+      setOnMouseEntered(_ -> {
+        if (active == null) {
+          activate(this);
+        } else {
+          activateAfter(SWITCH, this);
+        }
+      });
       setOnMouseExited(_ -> activateAfter(LINGER, null));
       focusedProperty()
-          .subscribe(
-              (_, isShown) -> {
-                if (isShown || equals(active)) {
-                  activate(isShown ? this : null);
-                }
-              });
+          .subscribe((_, isShown) -> {
+            if (isShown || equals(active)) {
+              activate(isShown ? this : null);
+            }
+          });
       addEventFilter(KeyEvent.KEY_PRESSED, this::keyPressed);
       addEventHandler(
           ContextMenuEvent.CONTEXT_MENU_REQUESTED,

@@ -160,13 +160,12 @@ final class ChipPlan {
     var replicas = Replicas.of(snapshot);
     var stacks = new LinkedHashMap<Point, Chip>();
     ChipLayout.centers(history, room, obstacles, cutMarks, usual, replicas)
-        .forEach(
-            (id, center) -> {
-              var message = waiting.get(id);
-              if (message != null) {
-                stacks.merge(center, compact(message, center, replicas, room), Chip::before);
-              }
-            });
+        .forEach((id, center) -> {
+          var message = waiting.get(id);
+          if (message != null) {
+            stacks.merge(center, compact(message, center, replicas, room), Chip::before);
+          }
+        });
     obstacles.addAll(cutMarks);
     var chips = new ArrayList<>(stacks.values());
     for (var i = 0; i < chips.size() && waiting.size() <= MAX_WITH_CONTENT; i++) {

@@ -62,9 +62,8 @@ final class HexView extends FlowPane {
   }
 
   private void mark(ByteHighlight.Bytes range) {
-    runsByOffset.forEach(
-        (offset, run) ->
-            run.pseudoClassStateChanged(
-                MARKED, offset >= range.offset() && offset < range.offset() + range.length()));
+    runsByOffset.forEach((offset, run) ->
+        run.pseudoClassStateChanged(
+            MARKED, offset >= range.offset() && offset < range.offset() + range.length()));
   }
 }

@@ -67,12 +67,11 @@ record RowViews(ByteHighlight marking, Consumer<Selection> select) {
     node.getStyleClass().add("clickable");
     node.setFocusTraversable(true);
     node.setOnMouseClicked(event -> action.run());
-    node.setOnKeyPressed(
-        event -> {
-          if (event.getCode() == KeyCode.ENTER) {
-            action.run();
-            event.consume();
-          }
-        });
+    node.setOnKeyPressed(event -> {
+      if (event.getCode() == KeyCode.ENTER) {
+        action.run();
+        event.consume();
+      }
+    });
   }
 }

@@ -38,14 +38,13 @@ public final class Amnesia {
   }
 
   public void toggle() {
-    gate.press(
-        () -> {
-          var now = gate.latest();
-          boolean isOn = now.environment().isAmnesiac();
-          if (isOn || obstacle(now).isEmpty()) {
-            gate.take(new Step.Amnesia(!isOn));
-          }
-        });
+    gate.press(() -> {
+      var now = gate.latest();
+      boolean isOn = now.environment().isAmnesiac();
+      if (isOn || obstacle(now).isEmpty()) {
+        gate.take(new Step.Amnesia(!isOn));
+      }
+    });
   }
 
   public void onFrame(ClusterSnapshot snapshot, Iterable<JournalEntry> fresh) {

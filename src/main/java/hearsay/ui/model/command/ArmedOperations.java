@@ -24,12 +24,11 @@ final class ArmedOperations {
 
   /// Sets the node's queued update, or removes the update if the same one is already queued.
   void toggle(String node, Operation update) {
-    change(
-        armed -> {
-          if (!armed.remove(node, update)) {
-            armed.put(node, update);
-          }
-        });
+    change(armed -> {
+      if (!armed.remove(node, update)) {
+        armed.put(node, update);
+      }
+    });
   }
 
   void toggleAll(ClusterSnapshot now, Operation update) {

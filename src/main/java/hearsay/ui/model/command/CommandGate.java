@@ -168,15 +168,14 @@ public final class CommandGate {
   }
 
   private void ifOpen(Runnable step) {
-    pressStep(
-        () -> {
-          if (isOpen()) {
-            if (shared.history != null) {
-              shared.history.finishStep();
-            }
-            step.run();
-          }
-        });
+    pressStep(() -> {
+      if (isOpen()) {
+        if (shared.history != null) {
+          shared.history.finishStep();
+        }
+        step.run();
+      }
+    });
   }
 
   /// Takes one step. A failure is shown as a caption.
@@ -206,11 +205,10 @@ public final class CommandGate {
 
   /// Takes an update or a read. A node's refusal appears in the journal.
   void operate(Step step) {
-    ifOpen(
-        () -> {
-          captions.withdrawOutdated();
-          run.update(step, Callback.of(_ -> {}, captions::showText));
-        });
+    ifOpen(() -> {
+      captions.withdrawOutdated();
+      run.update(step, Callback.of(_ -> {}, captions::showText));
+    });
   }
 
   /// Something that is no step, for one cluster. It runs on another thread.
@@ -226,12 +224,11 @@ public final class CommandGate {
 
   public <T> void command(
       String words, Command<T> command, Consumer<T> done, Consumer<String> failed) {
-    pressStep(
-        () -> {
-          if (isOpenNow()) {
-            run.actLive(words, sides -> onEach(sides, command), Callback.of(done, failed));
-          }
-        });
+    pressStep(() -> {
+      if (isOpenNow()) {
+        run.actLive(words, sides -> onEach(sides, command), Callback.of(done, failed));
+      }
+    });
   }
 
   private static <T> T onEach(StepTargets sides, Command<T> command) throws Exception {
@@ -244,12 +241,11 @@ public final class CommandGate {
 
   /// Submits a command whose result appears only in the journal.
   void command(String words, Consumer<Engine> command) {
-    pressStep(
-        () -> {
-          if (isOpenNow()) {
-            configure(words, command);
-          }
-        });
+    pressStep(() -> {
+      if (isOpenNow()) {
+        configure(words, command);
+      }
+    });
   }
 
   /// Changes a setting of the running cluster, if there is one, even while history is shown.

@@ -198,10 +198,8 @@ public final class LinkCommands {
     return hasFaults(snapshot)
         && snapshot.links().values().stream()
             .filter(it -> !it.faults().equals(LinkFaults.NONE))
-            .allMatch(
-                it ->
-                    it.faults().equals(LinkFaults.SEVERED)
-                        && cuts.contains(it.link().undirected()));
+            .allMatch(it ->
+                it.faults().equals(LinkFaults.SEVERED) && cuts.contains(it.link().undirected()));
   }
 
   /// Changes the faults of all directed links as one step. `change` runs on another thread.

@@ -52,12 +52,11 @@ public final class NodeCommands {
 
   /// Reads the counter at the cluster's consistency level, after any updates submitted earlier.
   public void read(String node) {
-    gate.pressStep(
-        () -> {
-          if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
-            gate.operate(new Step.Read(node));
-          }
-        });
+    gate.pressStep(() -> {
+      if (canRead() && gate.requiring(Control.PLUS_MINUS).isOpenFor(node)) {
+        gate.operate(new Step.Read(node));
+      }
+    });
   }
 
   /// Sets by how much a node's clock is fast, or slow if `offsetMillis` is negative.

@@ -94,11 +94,10 @@ public final class OperationCommands {
 
   /// Makes the digit keys add and remove the next item.
   public void nextKeyItem() {
-    gate.pressStep(
-        () -> {
-          keyItemIndex = (keyItemIndex + 1) % Item.values().length;
-          captions.showText(TEXTS.phrase("keys.item", CartNames.item(keyItem())));
-        });
+    gate.pressStep(() -> {
+      keyItemIndex = (keyItemIndex + 1) % Item.values().length;
+      captions.showText(TEXTS.phrase("keys.item", CartNames.item(keyItem())));
+    });
   }
 
   /// Increments a counter, or decrements it if `amount` is negative.
@@ -107,23 +106,21 @@ public final class OperationCommands {
   }
 
   public void operate(String node, Operation update) {
-    gate.pressStep(
-        () -> {
-          refusals.remove(node);
-          if (gate.isOpenFor(node)) {
-            gate.operate(new Step.Operate(node, update));
-          }
-        });
+    gate.pressStep(() -> {
+      refusals.remove(node);
+      if (gate.isOpenFor(node)) {
+        gate.operate(new Step.Operate(node, update));
+      }
+    });
   }
 
   /// Queues an update, or removes it if it is already queued.
   public void arm(String node, Operation update) {
-    gate.pressStep(
-        () -> {
-          if (gate.isOpenFor(node) && isAllowed(update)) {
-            armed.toggle(node, update);
-          }
-        });
+    gate.pressStep(() -> {
+      if (gate.isOpenFor(node) && isAllowed(update)) {
+        armed.toggle(node, update);
+      }
+    });
   }
 
   public void arm(String node, int amount) {
@@ -133,12 +130,11 @@ public final class OperationCommands {
   /// Queues an update on every running local node. If that update is already queued on all of them,
   /// clears the queue instead.
   public void armAll(Operation update) {
-    gate.press(
-        () -> {
-          if (gate.isOpen() && isAllowed(update)) {
-            armed.toggleAll(gate.latest(), update);
-          }
-        });
+    gate.press(() -> {
+      if (gate.isOpen() && isAllowed(update)) {
+        armed.toggleAll(gate.latest(), update);
+      }
+    });
   }
 
   public void armAll(int amount) {

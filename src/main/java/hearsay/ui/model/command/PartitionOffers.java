@@ -73,11 +73,10 @@ public final class PartitionOffers {
   public List<PartitionOffer> isolations() {
     return names().stream()
         .limit(MAX_ISOLATIONS)
-        .map(
-            node ->
-                new PartitionOffer(
-                    snapshot.get().names().name(snapshot.get().displayName(node)),
-                    Partitions.isolate(node, links())))
+        .map(node ->
+            new PartitionOffer(
+                snapshot.get().names().name(snapshot.get().displayName(node)),
+                Partitions.isolate(node, links())))
         .toList();
   }
 
@@ -95,10 +94,9 @@ public final class PartitionOffers {
     var names = names();
     return names.stream()
         .sorted(
-            Comparator.comparingDouble(
-                name ->
-                    seen.getOrDefault(name, corner).x()
-                        - (name.equals(names.getFirst()) ? ALIGNMENT_TOLERANCE : 0)))
+            Comparator.comparingDouble(name ->
+                seen.getOrDefault(name, corner).x()
+                    - (name.equals(names.getFirst()) ? ALIGNMENT_TOLERANCE : 0)))
         .toList();
   }
 

@@ -123,22 +123,21 @@ public final class StoryEditor {
 
   /// Opens the editor. Asks first if that would insert an improvisation in the middle of a scene.
   public void open() {
-    run.submit(
-        () -> {
-          if (!isOpen && isAvailable() && hasImprovisation()) {
-            confirmation.ask(
-                TEXTS.phrase("open.insert")::toString,
-                TEXTS.phrase("open.insert.yes"),
-                this::openNow,
-                TEXTS.phrase("open.insert.no"),
-                () -> {
-                  run.returnToStory();
-                  openNow();
-                });
-          } else {
-            openNow();
-          }
-        });
+    run.submit(() -> {
+      if (!isOpen && isAvailable() && hasImprovisation()) {
+        confirmation.ask(
+            TEXTS.phrase("open.insert")::toString,
+            TEXTS.phrase("open.insert.yes"),
+            this::openNow,
+            TEXTS.phrase("open.insert.no"),
+            () -> {
+              run.returnToStory();
+              openNow();
+            });
+      } else {
+        openNow();
+      }
+    });
   }
 
   private boolean hasImprovisation() {
@@ -147,25 +146,23 @@ public final class StoryEditor {
   }
 
   private void openNow() {
-    run.submit(
-        () -> {
-          isOpen |= isAvailable();
-          update();
-        });
+    run.submit(() -> {
+      isOpen |= isAvailable();
+      update();
+    });
   }
 
   /// Shows the text of a file that cannot be played. It becomes a new story when it is applied.
   void repair(Path file, String content, StoryException wrong) {
-    modes.startNew(
-        () -> {
-          owner = new StoryDocument("");
-          owner.setSaved(file, content);
-          original = "";
-          type(content);
-          isOpen = true;
-          update();
-          mark(wrong);
-        });
+    modes.startNew(() -> {
+      owner = new StoryDocument("");
+      owner.setSaved(file, content);
+      original = "";
+      type(content);
+      isOpen = true;
+      update();
+      mark(wrong);
+    });
   }
 
   /// Closes the editor. Asks first if that loses text; what was applied stays in the story.
@@ -182,11 +179,10 @@ public final class StoryEditor {
   /// clicked becomes a part of the story, unlike the steps that are improvised from now on.
   public void hide() {
     if (shown.get()) {
-      run.submit(
-          () -> {
-            follow();
-            clickedStory().filter(_ -> canAdopt()).ifPresent(this::adopt);
-          });
+      run.submit(() -> {
+        follow();
+        clickedStory().filter(_ -> canAdopt()).ifPresent(this::adopt);
+      });
     }
     isOpen = false;
     shown.set(false);
@@ -305,29 +301,26 @@ public final class StoryEditor {
   /// Like [#apply()], and runs `then` if the text has been applied.
   public void apply(Runnable then) {
     Runnable now = () -> applyNow(then);
-    run.submit(
-        () -> {
-          update();
-          if (shown.get() && parse().isPresent()) {
-            loss()
-                .ifPresentOrElse(
-                    question ->
-                        confirmation.ask(
-                            question, TEXTS.phrase("apply.yes"), () -> run.submit(now)),
-                    now);
-          }
-        });
+    run.submit(() -> {
+      update();
+      if (shown.get() && parse().isPresent()) {
+        loss()
+            .ifPresentOrElse(
+                question ->
+                    confirmation.ask(question, TEXTS.phrase("apply.yes"), () -> run.submit(now)),
+                now);
+      }
+    });
   }
 
   /// Ends the text with an empty scene that has the current setup, and shows that scene.
   ///
   /// @param atTitle takes the position of the title in the text, before the scene starts
   public void addScene(IntConsumer atTitle) {
-    run.submit(
-        () -> {
-          update();
-          parse().ifPresent(story -> addScene(story, atTitle));
-        });
+    run.submit(() -> {
+      update();
+      parse().ifPresent(story -> addScene(story, atTitle));
+    });
   }
 
   private void addScene(Lecture story, IntConsumer atTitle) {

@@ -110,23 +110,21 @@ public record StoryFiles(
 
   /// Saves the whole story, or the text that is being edited, and asks for a file if it has none.
   public void save(SaveDialogs dialogs) {
-    run.submit(
-        () -> {
-          if (savesRecording()) {
-            sessions.save(dialogs);
-          } else if (hasText(dialogs)) {
-            inOwnFile(editor.document(), dialogs, () -> {}, this::write);
-          }
-        });
+    run.submit(() -> {
+      if (savesRecording()) {
+        sessions.save(dialogs);
+      } else if (hasText(dialogs)) {
+        inOwnFile(editor.document(), dialogs, () -> {}, this::write);
+      }
+    });
   }
 
   public void saveAs(SaveDialogs dialogs) {
-    run.submit(
-        () -> {
-          if (hasText(dialogs)) {
-            inChosenFile(editor.document(), dialogs, () -> {}, this::write);
-          }
-        });
+    run.submit(() -> {
+      if (hasText(dialogs)) {
+        inChosenFile(editor.document(), dialogs, () -> {}, this::write);
+      }
+    });
   }
 
   private void inOwnFile(
@@ -217,13 +215,12 @@ public record StoryFiles(
       if (editor.isEdited() && editor.loss().isEmpty()) {
         editor.apply();
       }
-      run.submit(
-          () -> {
-            var draft = run.draft();
-            editor.shownDocument().setEdited(draft.lecture(), /* hasText= */ true);
-            adopt(draft);
-            run.submit(() -> write(content(draft), request));
-          });
+      run.submit(() -> {
+        var draft = run.draft();
+        editor.shownDocument().setEdited(draft.lecture(), /* hasText= */ true);
+        adopt(draft);
+        run.submit(() -> write(content(draft), request));
+      });
     }
   }
 
@@ -273,9 +270,8 @@ public record StoryFiles(
             sessions.activity().addRecentFile(file);
             confirmation.dismiss(); // it may be about unsaved edits
             captions.offer(message, new Caption.ShowFile(file));
-            content.omission.ifPresent(
-                why ->
-                    offerRecording(TEXTS.phrase("saved.part", name(file), why), request.dialogs));
+            content.omission.ifPresent(why ->
+                offerRecording(TEXTS.phrase("saved.part", name(file), why), request.dialogs));
             request.then.run();
           };
         });

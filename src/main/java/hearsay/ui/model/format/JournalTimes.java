@@ -18,11 +18,9 @@ public record JournalTimes(Journal journal) {
   public Optional<String> compactedMessage(long wallMillis) {
     return journal.read(0, 1).stream()
         .filter(oldest -> oldest.position() > 0 && wallMillis < oldest.wallMillis())
-        .map(
-            oldest ->
-                TEXTS.get(
-                    "time.forgotten",
-                    text(oldest.wallMillis() + 999))) // round up to a retained second
+        .map(oldest ->
+            TEXTS.get(
+                "time.forgotten", text(oldest.wallMillis() + 999))) // round up to a retained second
         .findAny();
   }
 
@@ -35,9 +33,8 @@ public record JournalTimes(Journal journal) {
   public String preciseText(long position) {
     return journal
         .find(position)
-        .map(
-            entry ->
-                TimeFormat.since(Math.max(0, entry.wallMillis() - journal.originMillis()), 100))
+        .map(entry ->
+            TimeFormat.since(Math.max(0, entry.wallMillis() - journal.originMillis()), 100))
         .orElse("");
   }
 

@@ -112,20 +112,19 @@ public record SceneCurves(
             || curves.stream().mapToInt(SpreadCurve::rounds).sum() + (rounds.isOpen() ? 1 : 0)
                 == rounds.round();
     return IntStream.range(0, curves.size())
-        .mapToObj(
-            index -> {
-              var known = index == curves.size() - 1 ? network : null;
-              return new Described(
-                  ShownCurve.of(curve(index), rounds.mode()).onSide(title),
-                  List.of(
-                      ClusterChoice.name(rule),
-                      known == null
-                          ? ""
-                          : Topology.find(known.topology).map(ClusterChoice::name).orElse(""),
-                      known == null ? "" : TEXTS.get(known.hasFaults ? "faults" : "faults.none"),
-                      TEXTS.get("seed", Long.toString(rounds.seed())),
-                      hasAll ? TEXTS.get("update", index + 1) : ""));
-            });
+        .mapToObj(index -> {
+          var known = index == curves.size() - 1 ? network : null;
+          return new Described(
+              ShownCurve.of(curve(index), rounds.mode()).onSide(title),
+              List.of(
+                  ClusterChoice.name(rule),
+                  known == null
+                      ? ""
+                      : Topology.find(known.topology).map(ClusterChoice::name).orElse(""),
+                  known == null ? "" : TEXTS.get(known.hasFaults ? "faults" : "faults.none"),
+                  TEXTS.get("seed", Long.toString(rounds.seed())),
+                  hasAll ? TEXTS.get("update", index + 1) : ""));
+        });
   }
 
   /// Adds facts to the title until no other curve has the same label, and numbers those that stay

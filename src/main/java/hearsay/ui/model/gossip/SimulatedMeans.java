@@ -33,12 +33,9 @@ public final class SimulatedMeans {
     /// Lists the styles with their rounds.
     public String roundsText() {
       return GossipStyle.IN_ROUNDS.stream()
-          .map(
-              style ->
-                  TEXTS.get(
-                      "means.style",
-                      GossipText.of(style),
-                      Objects.requireNonNull(rounds.get(style))))
+          .map(style ->
+              TEXTS.get(
+                  "means.style", GossipText.of(style), Objects.requireNonNull(rounds.get(style))))
           .collect(Collectors.joining(" · "));
     }
 

@@ -240,12 +240,11 @@ public final class Timeline {
 
   /// Like [#seek(long)], in any run. Nothing happens if an earlier press discards that run.
   public void seek(Run in, long to) {
-    presses.execute(
-        () -> {
-          if (script.runs().contains(in)) {
-            moveTo(in, to);
-          }
-        });
+    presses.execute(() -> {
+      if (script.runs().contains(in)) {
+        moveTo(in, to);
+      }
+    });
   }
 
   public Playback playback() {
@@ -320,26 +319,24 @@ public final class Timeline {
 
   /// Shows the end of the displayed run, which for the running cluster is the live view.
   public void toEnd() {
-    presses.execute(
-        () -> {
-          if (!live.get()) {
-            lastViewedPosition = run().equals(liveRun()) ? position.get() : lastViewedPosition;
-            moveTo(new Run.Place(run(), Script.END));
-          }
-        });
+    presses.execute(() -> {
+      if (!live.get()) {
+        lastViewedPosition = run().equals(liveRun()) ? position.get() : lastViewedPosition;
+        moveTo(new Run.Place(run(), Script.END));
+      }
+    });
   }
 
   /// Moves to the next or the previous change of a node, for scrubbing by keyboard.
   public void nudge(boolean isForward) {
-    presses.execute(
-        () -> {
-          if (isForward && !live.get()) {
-            moveTo(run(), StepSize.STATE.after(journal(), position.get()));
-          } else if (!isForward) {
-            long start = Math.min(position.get(), run().start());
-            moveTo(run(), Math.max(start, StepSize.STATE.before(journal(), position.get())));
-          }
-        });
+    presses.execute(() -> {
+      if (isForward && !live.get()) {
+        moveTo(run(), StepSize.STATE.after(journal(), position.get()));
+      } else if (!isForward) {
+        long start = Math.min(position.get(), run().start());
+        moveTo(run(), Math.max(start, StepSize.STATE.before(journal(), position.get())));
+      }
+    });
   }
 
   public long positionAt(long wallMillis) {
@@ -348,13 +345,12 @@ public final class Timeline {
 
   /// Starts playback, rewinding first if the journal's end is shown. Does nothing in the live view.
   public void play() {
-    presses.execute(
-        () -> {
-          if (!live.get() && position.get() >= journal().end()) {
-            moveTo(run(), run().start());
-          }
-          playing.set(!live.get());
-        });
+    presses.execute(() -> {
+      if (!live.get() && position.get() >= journal().end()) {
+        moveTo(run(), run().start());
+      }
+      playing.set(!live.get());
+    });
   }
 
   /// Stops where the picture is, which may be in the middle of a step.
@@ -379,14 +375,13 @@ public final class Timeline {
 
   /// Returns to the live view, or jumps to the end of a recording.
   public void backToLive() {
-    presses.execute(
-        () -> {
-          if (isRecording() || run().equals(liveRun())) {
-            toEnd();
-          } else {
-            showNow();
-          }
-        });
+    presses.execute(() -> {
+      if (isRecording() || run().equals(liveRun())) {
+        toEnd();
+      } else {
+        showNow();
+      }
+    });
   }
 
   public void toStart() {

@@ -36,12 +36,11 @@ public final class CourseContents {
     tab.set(Math.max(PRESENT_TAB, TABS.indexOf(activity.courseTabProperty().get())));
     tab.subscribe((_, now) -> activity.courseTabProperty().set(TABS.get(now.intValue())));
     work.property()
-        .subscribe(
-            (_, now) -> {
-              if (activity.courseTabProperty().get().isEmpty() && now.hasAny()) {
-                tab.set(STUDY_TAB);
-              }
-            });
+        .subscribe((_, now) -> {
+          if (activity.courseTabProperty().get().isEmpty() && now.hasAny()) {
+            tab.set(STUDY_TAB);
+          }
+        });
   }
 
   /// The tab last used, even before this launch.

@@ -222,30 +222,25 @@ public final class Lessons {
 
   /// Opens an attempt with the version of its lesson that the student answered.
   public void openEarlier(SavedAttempt attempt) {
-    run.submit(
-        () ->
-            attempts()
-                .text(attempt)
-                .ifPresent(text -> loader.loadEarlier(attempt, text, this::request)));
+    run.submit(() ->
+        attempts()
+            .text(attempt)
+            .ifPresent(text -> loader.loadEarlier(attempt, text, this::request)));
   }
 
   private void load(String key, BiFunction<Attempts, Variants, Start> choice, Runnable otherwise) {
-    run.submit(
-        () -> {
-          var attempts = attempts();
-          loader.load(
-              key,
-              variants -> choice.apply(attempts, variants),
-              this::request,
-              () -> {
-                leadPast(key);
-                attempts
-                    .answered(key)
-                    .findFirst()
-                    .ifPresent(it -> offerEarlier("lesson.unopened", it));
-                otherwise.run();
-              });
-        });
+    run.submit(() -> {
+      var attempts = attempts();
+      loader.load(
+          key,
+          variants -> choice.apply(attempts, variants),
+          this::request,
+          () -> {
+            leadPast(key);
+            attempts.answered(key).findFirst().ifPresent(it -> offerEarlier("lesson.unopened", it));
+            otherwise.run();
+          });
+    });
   }
 
   /// *Continue* must not return to a lesson that cannot be opened.
@@ -390,33 +385,30 @@ public final class Lessons {
 
   /// Shows or hides the lesson pane. Hiding the pane ends a lesson only if no tasks remain.
   public void toggle() {
-    run.submitStep(
-        () -> {
-          switch (modes.get()) {
-            case WindowMode.Practising _ -> uncover(modes::leavePractice);
-            case WindowMode.Viewing(var behind) when behind != null ->
-                uncover(modes::closeRecording);
-            case WindowMode.InLesson it -> toggleLesson(it.isHidden());
-            case WindowMode.Lab _, WindowMode.Presenting _, WindowMode.Viewing _ -> {
-              if (list == null) {
-                showCourse();
-              } else {
-                closeList();
-              }
-            }
+    run.submitStep(() -> {
+      switch (modes.get()) {
+        case WindowMode.Practising _ -> uncover(modes::leavePractice);
+        case WindowMode.Viewing(var behind) when behind != null -> uncover(modes::closeRecording);
+        case WindowMode.InLesson it -> toggleLesson(it.isHidden());
+        case WindowMode.Lab _, WindowMode.Presenting _, WindowMode.Viewing _ -> {
+          if (list == null) {
+            showCourse();
+          } else {
+            closeList();
           }
-        });
+        }
+      }
+    });
   }
 
   /// Leaves what covers the pane, and shows the pane unless something else still covers it.
   private void uncover(Runnable leave) {
     leave.run();
-    run.submitStep(
-        () -> {
-          if (!isCovered() && view.get() instanceof View.Closed) {
-            toggle();
-          }
-        });
+    run.submitStep(() -> {
+      if (!isCovered() && view.get() instanceof View.Closed) {
+        toggle();
+      }
+    });
   }
 
   private void toggleLesson(boolean isHidden) {
@@ -455,12 +447,11 @@ public final class Lessons {
         Course.LESSONS,
         attempts().seed(System.nanoTime()).value(),
         lessons ->
-            run.submitStep(
-                () -> {
-                  if (list != null) {
-                    showList(lessons);
-                  }
-                }));
+            run.submitStep(() -> {
+              if (list != null) {
+                showList(lessons);
+              }
+            }));
   }
 
   private void showList(@Nullable List<Lesson> lessons) {
@@ -478,11 +469,10 @@ public final class Lessons {
   }
 
   private void close(Runnable showPane) {
-    run.submitStep(
-        () -> {
-          modes.leaveLesson();
-          showPane.run();
-        });
+    run.submitStep(() -> {
+      modes.leaveLesson();
+      showPane.run();
+    });
   }
 
   /// Returns the journal position from which the student's moves on the open task can be taken
@@ -777,12 +767,11 @@ public final class Lessons {
 
   /// Goes back to an earlier page, counted from 1.
   public void backTo(int page) {
-    withPlayer(
-        present -> {
-          for (int shown = present.progress().shownPage(); shown >= page; shown--) {
-            present.back();
-          }
-        });
+    withPlayer(present -> {
+      for (int shown = present.progress().shownPage(); shown >= page; shown--) {
+        present.back();
+      }
+    });
   }
 
   public void hint() {

@@ -101,16 +101,15 @@ final class PhonePage {
     }
     // Runs after any pending start, and before the next server binds the same port.
     var _ =
-        sockets.submit(
-            () -> {
-              if (unfinished != null) {
-                unfinished.join().server().ifPresent(VoteServer::close);
-              }
-              if (old != null) {
-                old.close();
-              }
-              return PhoneAccess.OFF;
-            });
+        sockets.submit(() -> {
+          if (unfinished != null) {
+            unfinished.join().server().ifPresent(VoteServer::close);
+          }
+          if (old != null) {
+            old.close();
+          }
+          return PhoneAccess.OFF;
+        });
   }
 
   void onFrame() {

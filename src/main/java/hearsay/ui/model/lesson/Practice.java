@@ -181,11 +181,10 @@ public final class Practice {
     var boxes = new TypedBoxes(handout.exercise(), this::check);
     var earlier =
         Optional.ofNullable(handout.problem())
-            .flatMap(
-                problem ->
-                    recent(problem.topic())
-                        .filter(it -> it.problem().equals(problem.id()))
-                        .findFirst());
+            .flatMap(problem ->
+                recent(problem.topic())
+                    .filter(it -> it.problem().equals(problem.id()))
+                    .findFirst());
     isHelped = earlier.filter(SavedProblem::isHelped).isPresent();
     var answers = earlier.filter(it -> !it.isSolved()).map(SavedProblem::answers).orElse(List.of());
     for (int i = 0; i < boxes.answers().size(); i++) {
@@ -233,13 +232,12 @@ public final class Practice {
     var result = open.boxes.check();
     isHelped |= result.hasMistake();
     save(result.isSolved());
-    stored.afterSaving(
-        () -> {
-          if (open.equals(attempt.get())) {
-            marking.set(null); // so that an equal result is announced again
-            marking.set(result);
-          }
-        });
+    stored.afterSaving(() -> {
+      if (open.equals(attempt.get())) {
+        marking.set(null); // so that an equal result is announced again
+        marking.set(result);
+      }
+    });
   }
 
   /// Returns the open problem, unless it is a teacher's story.

@@ -146,10 +146,9 @@ public record StudyPlan(List<Standing> topics, Next next) {
   private static boolean isDue(Standing standing, Work work, long nowMillis) {
     return work.toReview(standing.topic.lesson())
         .map(work::millisOf)
-        .filter(
-            since ->
-                nowMillis - since >= REVIEW_DELAY.toMillis()
-                    || finished(work).anyMatch(it -> work.millisOf(it) > since))
+        .filter(since ->
+            nowMillis - since >= REVIEW_DELAY.toMillis()
+                || finished(work).anyMatch(it -> work.millisOf(it) > since))
         .isPresent();
   }
 

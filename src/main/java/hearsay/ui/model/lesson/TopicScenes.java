@@ -98,10 +98,8 @@ public final class TopicScenes {
     var story = run.script().story();
     return Optional.ofNullable(opened.get(story))
         .filter(it -> it.text.equals(story.text()))
-        .filter(
-            _ ->
-                modes.get() instanceof WindowMode.Presenting
-                    || modes.get() instanceof WindowMode.Lab)
+        .filter(_ ->
+            modes.get() instanceof WindowMode.Presenting || modes.get() instanceof WindowMode.Lab)
         .map(Opened::topic);
   }
 

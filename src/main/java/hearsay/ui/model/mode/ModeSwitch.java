@@ -111,64 +111,58 @@ public final class ModeSwitch {
 
   /// Hides or shows the pane of the lesson that has the stage.
   public void setLessonHidden(boolean isHidden) {
-    run.submitStep(
-        () -> {
-          if (get() instanceof InLesson it) {
-            set(new InLesson(isHidden, it.previous()));
-          }
-        });
+    run.submitStep(() -> {
+      if (get() instanceof InLesson it) {
+        set(new InLesson(isHidden, it.previous()));
+      }
+    });
   }
 
   /// Ends any lesson and Practice, and returns to the setup before the lesson. Its answers are
   /// kept, so there is nothing to ask.
   public void leaveLesson() {
-    run.submitStep(
-        () -> {
-          var left = get().lesson();
-          leavePractice();
-          set(ofPlace(null));
-          left.map(InLesson::previous).ifPresent(features::returnTo);
-        });
+    run.submitStep(() -> {
+      var left = get().lesson();
+      leavePractice();
+      set(ofPlace(null));
+      left.map(InLesson::previous).ifPresent(features::returnTo);
+    });
   }
 
   /// Shows the practice screen, or else the run of the `watched` problem.
   public void practise(@Nullable Handout watched) {
-    run.submitStep(
-        () -> {
-          confirmation.dismiss();
-          set(new Practising(watched, get() instanceof Practising it ? it.behind() : get()));
-        });
+    run.submitStep(() -> {
+      confirmation.dismiss();
+      set(new Practising(watched, get() instanceof Practising it ? it.behind() : get()));
+    });
   }
 
   public void leavePractice() {
-    run.submitStep(
-        () -> {
-          if (get() instanceof Practising it) {
-            set(it.behind());
-          }
-        });
+    run.submitStep(() -> {
+      if (get() instanceof Practising it) {
+        set(it.behind());
+      }
+    });
   }
 
   /// Ends Practice and shows a recording. The cluster keeps running, and any lesson waits.
   public void view(Run recording) {
-    run.submit(
-        () -> {
-          features.closeLessonList();
-          leavePractice();
-          run.open(recording);
-        });
+    run.submit(() -> {
+      features.closeLessonList();
+      leavePractice();
+      run.open(recording);
+    });
   }
 
   /// Returns from a recording, or from a problem's run, to what is behind it.
   public void closeRecording() {
-    run.submit(
-        () -> {
-          if (get() instanceof Practising) {
-            practise(null);
-          } else {
-            protect(this::isInOpenRecording, this::closeRecordingNow);
-          }
-        });
+    run.submit(() -> {
+      if (get() instanceof Practising) {
+        practise(null);
+      } else {
+        protect(this::isInOpenRecording, this::closeRecordingNow);
+      }
+    });
   }
 
   private boolean isInOpenRecording(Subject subject) {
@@ -189,13 +183,12 @@ public final class ModeSwitch {
 
   /// Runs a press that loses some work, once the user has saved or discarded that work.
   public void protect(Predicate<Subject> isLost, Runnable press) {
-    run.submit(
-        () -> {
-          if (!ask(isLost, () -> run.submit(press))) {
-            confirmation.dismiss();
-            press.run();
-          }
-        });
+    run.submit(() -> {
+      if (!ask(isLost, () -> run.submit(press))) {
+        confirmation.dismiss();
+        press.run();
+      }
+    });
   }
 
   /// Asks about the work that would be lost, and returns false if there is none.

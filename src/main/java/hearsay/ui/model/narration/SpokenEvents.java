@@ -142,18 +142,16 @@ public final class SpokenEvents {
   }
 
   private void flush() {
-    receivers.forEach(
-        (update, nodes) ->
-            lines.add(
-                () ->
-                    update
-                        .texts()
-                        .get(
-                            update.key(),
-                            NodeNames.namesOrCount(nodes, say("event.nodes")),
-                            update.from(),
-                            update.result(),
-                            nodes.size())));
+    receivers.forEach((update, nodes) ->
+        lines.add(() ->
+            update
+                .texts()
+                .get(
+                    update.key(),
+                    NodeNames.namesOrCount(nodes, say("event.nodes")),
+                    update.from(),
+                    update.result(),
+                    nodes.size())));
     receivers.clear();
     changed.forEach(this::addLinkLines);
     changed.clear();
@@ -179,13 +177,12 @@ public final class SpokenEvents {
                   .distinct()
                   .sorted(NodeNames.LINK_ORDER)
                   .toList());
-      lines.add(
-          () ->
-              faults.equals(LinkFaults.NONE)
-                  ? say("event.healed", names)
-                  : faults.equals(LinkFaults.SEVERED)
-                      ? say("event.cut", names)
-                      : say("event.faults", names, FaultText.of(faults, 1)));
+      lines.add(() ->
+          faults.equals(LinkFaults.NONE)
+              ? say("event.healed", names)
+              : faults.equals(LinkFaults.SEVERED)
+                  ? say("event.cut", names)
+                  : say("event.faults", names, FaultText.of(faults, 1)));
     }
     links.stream()
         .filter(link -> !links.contains(link.reversed()))

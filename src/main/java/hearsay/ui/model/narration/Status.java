@@ -90,21 +90,19 @@ public record Status(
   /// Whether the status says that newcomers wait for the stopped discovery server.
   boolean needsDiscovery() {
     return Stream.concat(Stream.of(headline), line.stream())
-        .anyMatch(
-            claim ->
-                claim instanceof NewcomerClaim.Alone it
-                    && it.obstacle() == NewcomerClaim.Obstacle.SERVER_STOPPED);
+        .anyMatch(claim ->
+            claim instanceof NewcomerClaim.Alone it
+                && it.obstacle() == NewcomerClaim.Obstacle.SERVER_STOPPED);
   }
 
   /// Whether the line spells out a merge.
   public boolean showsMerge() {
-    return line.filter(
-            it ->
-                it instanceof CounterClaim.Arrival
-                    || it instanceof CounterClaim.Maxima
-                    || it instanceof CartClaim.Merge
-                    || it instanceof CartClaim.Outcome
-                    || it instanceof CustomClaim.Merge)
+    return line.filter(it ->
+            it instanceof CounterClaim.Arrival
+                || it instanceof CounterClaim.Maxima
+                || it instanceof CartClaim.Merge
+                || it instanceof CartClaim.Outcome
+                || it instanceof CustomClaim.Merge)
         .isPresent();
   }
 
@@ -124,13 +122,12 @@ public record Status(
     }
     var isStep = line.filter(ManualClaim.class::isInstance).isPresent();
     var reason =
-        line.filter(
-            it ->
-                isStep
-                    || headline instanceof ExplainedClaim
-                    || it instanceof RoundClaim.Outcome
-                    || it instanceof CartClaim.Outcome
-                    || it instanceof CustomClaim.Evidence);
+        line.filter(it ->
+            isStep
+                || headline instanceof ExplainedClaim
+                || it instanceof RoundClaim.Outcome
+                || it instanceof CartClaim.Outcome
+                || it instanceof CustomClaim.Evidence);
     return headline.kind() == Kind.IN_PROGRESS && !isStep
         ? ""
         : text.text() + reason.map(it -> ". " + say(it)).orElse("");

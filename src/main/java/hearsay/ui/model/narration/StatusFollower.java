@@ -191,9 +191,8 @@ public final class StatusFollower {
     spreads = showing.isLive() ? updates.spreads() : updates.spreadsAt(journal.get(), position);
     step = ManualStep.before(journal.get(), showing.snapshot());
     stepArrival =
-        step.flatMap(
-            it ->
-                it.flight().map(sent -> new Arrival(it.delivery().orElseThrow(), sent.message())));
+        step.flatMap(it ->
+            it.flight().map(sent -> new Arrival(it.delivery().orElseThrow(), sent.message())));
     return true;
   }
 

@@ -265,11 +265,10 @@ final class StatusRules {
       case STEP ->
           manual
               .<Claim>map(ManualNarrator::made)
-              .filter(
-                  it ->
-                      kind == Kind.IN_PROGRESS
-                          || it instanceof ManualClaim.Redundant
-                          || (isUntouched() && !audience.isFree()));
+              .filter(it ->
+                  kind == Kind.IN_PROGRESS
+                      || it instanceof ManualClaim.Redundant
+                      || (isUntouched() && !audience.isFree()));
       case SPREADING ->
           when(
               kind == Kind.IN_PROGRESS,
@@ -331,12 +330,11 @@ final class StatusRules {
     return links
         .filter(it -> !needsExplanation(headline) && !yieldsToMerge(it))
         .filter(_ -> claim(Topic.SPREAD, headline).isEmpty())
-        .map(
-            it ->
-                claim(Topic.RECONNECTED, headline)
-                    .filter(_ -> isHeal(it))
-                    .map(it::followedBy)
-                    .orElse(it));
+        .map(it ->
+            claim(Topic.RECONNECTED, headline)
+                .filter(_ -> isHeal(it))
+                .map(it::followedBy)
+                .orElse(it));
   }
 
   private static boolean needsExplanation(Claim headline) {

@@ -148,11 +148,8 @@ public final class VerdictViewModel {
       var history = MergeHistory.of(times.journal(), merges);
       merges = history;
       var draft =
-          names.draft(
-              () ->
-                  WhyText.of(now, times, millis)
-                      .withMerge(history.at(now).table())
-                      .withStep(status));
+          names.draft(() ->
+              WhyText.of(now, times, millis).withMerge(history.at(now).table()).withStep(status));
       why.set(new WhyText(draft.lines().stream().map(names::in).toList(), draft.nodes()));
     }
   }

@@ -15,23 +15,21 @@ public final class ChoiceText {
   /// Marks each choice as right or wrong, and gives its explanation. It reveals the answer.
   public static String explained(Press.Question question) {
     return IntStream.range(0, question.choices().size())
-        .mapToObj(
-            index -> {
-              var choice = question.choices().get(index);
-              var why = choice.why().isEmpty() ? "" : " – " + Direction.isolated(choice.why());
-              return (choice.isRight() ? "✓ " : "✗ ") + lettered(question, index) + why;
-            })
+        .mapToObj(index -> {
+          var choice = question.choices().get(index);
+          var why = choice.why().isEmpty() ? "" : " – " + Direction.isolated(choice.why());
+          return (choice.isRight() ? "✓ " : "✗ ") + lettered(question, index) + why;
+        })
         .collect(Collectors.joining("\n"));
   }
 
   /// Returns all choices at the question's own press, and the right ones when they are revealed.
   public static List<String> spoken(Press.Question question, Press.Kind kind) {
     return IntStream.range(0, question.choices().size())
-        .filter(
-            index ->
-                question.isRevealed()
-                    ? question.choices().get(index).isRight()
-                    : kind == Press.Kind.ASK)
+        .filter(index ->
+            question.isRevealed()
+                ? question.choices().get(index).isRight()
+                : kind == Press.Kind.ASK)
         .mapToObj(index -> lettered(question, index))
         .map(it -> question.isRevealed() ? Presentation.QUESTION.get("choice.right", it) : it)
         .toList();

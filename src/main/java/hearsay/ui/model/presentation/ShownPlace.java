@@ -65,12 +65,11 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
           outline.refusal(),
           script
               .interlude()
-              .map(
-                  it ->
-                      run.journal()
-                          .latest()
-                          .names()
-                          .in(() -> InterludeText.of(it, outline.hasWords()))));
+              .map(it ->
+                  run.journal()
+                      .latest()
+                      .names()
+                      .in(() -> InterludeText.of(it, outline.hasWords()))));
     }
   }
 

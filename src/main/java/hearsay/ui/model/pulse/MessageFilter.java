@@ -183,11 +183,10 @@ public final class MessageFilter {
 
   private static Optional<Long> lastChangeNanos(List<JournalEntry> entries, Group side) {
     return entries.reversed().stream()
-        .filter(
-            entry ->
-                entry.event() instanceof JournalEvent.FrameDelivered frame
-                    && frame.reception() == Reception.CHANGED
-                    && side.members().contains(frame.link().to()))
+        .filter(entry ->
+            entry.event() instanceof JournalEvent.FrameDelivered frame
+                && frame.reception() == Reception.CHANGED
+                && side.members().contains(frame.link().to()))
         .findFirst()
         .map(JournalEntry::atNanos);
   }

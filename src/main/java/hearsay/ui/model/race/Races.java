@@ -74,15 +74,14 @@ public final class Races {
 
   /// Starts fresh nodes with another seed, and makes an update. A comparison goes on.
   public void startNew() {
-    choice.ifReplaceable(
-        () -> {
-          var setup = run.setup();
-          if (setup.gossipMode().hasRounds()) {
-            // After Back, the seed shown is not the latest, and its successor has been played.
-            lastSeed = Math.max(lastSeed, setup.seed()) + 1;
-            choice.begin(setup.withSeed(lastSeed), () -> operations.operate("n1", 1));
-          }
-        });
+    choice.ifReplaceable(() -> {
+      var setup = run.setup();
+      if (setup.gossipMode().hasRounds()) {
+        // After Back, the seed shown is not the latest, and its successor has been played.
+        lastSeed = Math.max(lastSeed, setup.seed()) + 1;
+        choice.begin(setup.withSeed(lastSeed), () -> operations.operate("n1", 1));
+      }
+    });
   }
 
   public void forgetWins() {
@@ -179,12 +178,11 @@ public final class Races {
     var race =
         steps.stream()
             .filter(it -> !(it instanceof Step.Round || it instanceof Step.SetManual))
-            .dropWhile(
-                it ->
-                    it instanceof Step.SetGossip
-                        || it instanceof Step.Rewire
-                        || it instanceof Step.Join
-                        || it instanceof Step.Leave)
+            .dropWhile(it ->
+                it instanceof Step.SetGossip
+                    || it instanceof Step.Rewire
+                    || it instanceof Step.Join
+                    || it instanceof Step.Leave)
             .toList();
     return race.size() == 1
         && (race.getFirst() instanceof Step.Operate || race.getFirst() instanceof Step.Update);

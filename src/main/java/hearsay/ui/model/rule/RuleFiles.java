@@ -93,12 +93,11 @@ public final class RuleFiles implements AutoCloseable {
 
   /// Starts over with the rule in a file. Asks first if that disconnects external nodes.
   public void askToOpen(Path file) {
-    run.submit(
-        () -> {
-          if (choice.gossip().allows(Rule.CUSTOM_COUNTER)) {
-            load(RuleSource.ofFile(file, python), this::startFresh);
-          }
-        });
+    run.submit(() -> {
+      if (choice.gossip().allows(Rule.CUSTOM_COUNTER)) {
+        load(RuleSource.ofFile(file, python), this::startFresh);
+      }
+    });
   }
 
   /// Starts over with the saved version of the open file.
@@ -118,10 +117,9 @@ public final class RuleFiles implements AutoCloseable {
       finding
           .verdict()
           .story()
-          .ifPresent(
-              story ->
-                  modes.startNew(
-                      () -> load(source, loaded -> startStory(loaded, finding.version(), story))));
+          .ifPresent(story ->
+              modes.startNew(
+                  () -> load(source, loaded -> startStory(loaded, finding.version(), story))));
     }
   }
 

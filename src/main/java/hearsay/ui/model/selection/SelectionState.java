@@ -73,16 +73,14 @@ public final class SelectionState {
     this.questionOpen = questionOpen;
     this.journal = journal;
     lastJournal = journal.get();
-    questionOpen.subscribe(
-        isOpen -> {
-          if (isOpen) {
-            clearHighlight();
-          }
-        });
+    questionOpen.subscribe(isOpen -> {
+      if (isOpen) {
+        clearHighlight();
+      }
+    });
     selectedNode.addListener((property, before, now) -> nodeSelected(now));
-    selection.addListener(
-        (property, before, now) ->
-            selectedNode.set(now instanceof Selection.Node(var name) ? name : ""));
+    selection.addListener((property, before, now) ->
+        selectedNode.set(now instanceof Selection.Node(var name) ? name : ""));
   }
 
   /// Whether the graph highlights the broadcast tree.

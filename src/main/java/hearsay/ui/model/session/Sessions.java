@@ -99,13 +99,12 @@ public final class Sessions {
     var kept = reachable.stream().flatMap(it -> it.unsavedBookmarks().stream()).toList();
     for (var run : before) {
       var lost = run.unsavedBookmarks().stream().filter(it -> !kept.contains(it)).findFirst();
-      lost.ifPresent(
-          mark ->
-              notices.add(
-                  new Notice(
-                      TEXTS.phrase("session.dropped", mark.name()),
-                      TEXTS.phrase("session.dropped.show"),
-                      () -> timeline.show(new Run.Place(run, mark.position())))));
+      lost.ifPresent(mark ->
+          notices.add(
+              new Notice(
+                  TEXTS.phrase("session.dropped", mark.name()),
+                  TEXTS.phrase("session.dropped.show"),
+                  () -> timeline.show(new Run.Place(run, mark.position())))));
     }
   }
 
@@ -228,15 +227,14 @@ public final class Sessions {
 
   /// Reads a file in the background. A failure becomes a notice.
   public void open(Path file, BackgroundWork.Task reading) {
-    controller.submit(
-        () -> {
-          if (begin(
-              TEXTS.get("session.opening", name(file)),
-              reading,
-              cause -> notices.add(unopened(file, cause)))) {
-            work.keepOrder(controller);
-          }
-        });
+    controller.submit(() -> {
+      if (begin(
+          TEXTS.get("session.opening", name(file)),
+          reading,
+          cause -> notices.add(unopened(file, cause)))) {
+        work.keepOrder(controller);
+      }
+    });
   }
 
   public static Notice unopened(Path file, Throwable cause) {

@@ -74,10 +74,8 @@ public final class ShownSession {
 
   private static Map<String, Session.Position> places(Map<String, double[]> positions) {
     var places = new HashMap<String, Session.Position>();
-    positions.forEach(
-        (node, at) ->
-            places.put(
-                node, new Session.Position(Math.clamp(at[0], 0, 1), Math.clamp(at[1], 0, 1))));
+    positions.forEach((node, at) ->
+        places.put(node, new Session.Position(Math.clamp(at[0], 0, 1), Math.clamp(at[1], 0, 1))));
     return places;
   }
 

@@ -300,12 +300,11 @@ public final class Appearance {
 
     SystemPreference() {
       chosen.subscribe((_, _) -> show());
-      shown.addListener(
-          (property, before, now) -> {
-            if (!isFollowing) {
-              chosen.set(now);
-            }
-          });
+      shown.addListener((property, before, now) -> {
+        if (!isFollowing) {
+          chosen.set(now);
+        }
+      });
     }
 
     void follow(boolean isOn) {

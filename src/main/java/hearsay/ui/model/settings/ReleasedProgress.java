@@ -138,11 +138,10 @@ final class ReleasedProgress {
     var words = problem.split(" ", 3);
     boolean isRecent =
         recent.stream()
-            .anyMatch(
-                entry ->
-                    entry instanceof SavedProblem it
-                        && it.isSolvedUnaided()
-                        && it.problem().equals(problem));
+            .anyMatch(entry ->
+                entry instanceof SavedProblem it
+                    && it.isSolvedUnaided()
+                    && it.problem().equals(problem));
     if (words.length == 3 && !isRecent) {
       var id = Entry.idOf(problem);
       add(new SavedProblem(id, words[0], words[1], words[2], List.of(), false, true));

@@ -135,22 +135,21 @@ final class SettingsJson {
   /// are valid only together.
   private static void accept(
       JsonNode from, ObjectNode to, Runnable check, Consumer<String> refused) {
-    from.forEachEntry(
-        (name, value) -> {
-          to.set(name, value);
-          if (passes(check)) {
-            return;
-          }
-          var section = to.putObject(name);
-          if (value.isObject() && passes(check)) {
-            accept(value, section, check, refused);
-          } else {
-            to.remove(name);
-            var text = value.isString() ? value.asString() : value.toString();
-            refused.accept(
-                SETTINGS.get("value", name, value.isObject() ? "{…}" : Printable.shortened(text)));
-          }
-        });
+    from.forEachEntry((name, value) -> {
+      to.set(name, value);
+      if (passes(check)) {
+        return;
+      }
+      var section = to.putObject(name);
+      if (value.isObject() && passes(check)) {
+        accept(value, section, check, refused);
+      } else {
+        to.remove(name);
+        var text = value.isString() ? value.asString() : value.toString();
+        refused.accept(
+            SETTINGS.get("value", name, value.isObject() ? "{…}" : Printable.shortened(text)));
+      }
+    });
   }
 
   private static boolean passes(Runnable check) {
@@ -206,17 +205,15 @@ final class SettingsJson {
   }
 
   private static void overlay(ObjectNode defaults, JsonNode file) {
-    file.forEachEntry(
-        (name, value) -> {
-          if (defaults.get(name) instanceof ObjectNode section && value.isObject()) {
-            overlay(section, value);
-          } else if (defaults.path(name).isObject()
-              || (value.isNull() && defaults.hasNonNull(name))) {
-            throw new IllegalArgumentException(name);
-          } else if (!value.isNull()) {
-            defaults.set(name, value);
-          }
-        });
+    file.forEachEntry((name, value) -> {
+      if (defaults.get(name) instanceof ObjectNode section && value.isObject()) {
+        overlay(section, value);
+      } else if (defaults.path(name).isObject() || (value.isNull() && defaults.hasNonNull(name))) {
+        throw new IllegalArgumentException(name);
+      } else if (!value.isNull()) {
+        defaults.set(name, value);
+      }
+    });
   }
 
   private static IllegalArgumentException error(String key, Object... arguments) {

@@ -19,23 +19,21 @@ final class SettingsMerge {
   /// Applies the differences between `before` and `after` to `stored`.
   static void apply(JsonNode before, JsonNode after, ObjectNode stored) {
     before.propertyNames().stream().filter(name -> !after.has(name)).forEach(stored::remove);
-    after.forEachEntry(
-        (name, value) -> {
-          var old = before.path(name);
-          if (value.equals(old)) {
-            return;
-          }
-          if (stored.get(name) instanceof ObjectNode section && !INDIVISIBLE.contains(name)) {
-            apply(old, value, section);
-          } else if (stored.get(name) instanceof ArrayNode list) {
-            var limit =
-                name.equals("recentFiles") ? UserActivity.MAX_RECENT_FILES : Integer.MAX_VALUE;
-            var merged = merge(items(old), items(value), items(list), limit);
-            list.removeAll().addAll(merged);
-          } else {
-            stored.set(name, value);
-          }
-        });
+    after.forEachEntry((name, value) -> {
+      var old = before.path(name);
+      if (value.equals(old)) {
+        return;
+      }
+      if (stored.get(name) instanceof ObjectNode section && !INDIVISIBLE.contains(name)) {
+        apply(old, value, section);
+      } else if (stored.get(name) instanceof ArrayNode list) {
+        var limit = name.equals("recentFiles") ? UserActivity.MAX_RECENT_FILES : Integer.MAX_VALUE;
+        var merged = merge(items(old), items(value), items(list), limit);
+        list.removeAll().addAll(merged);
+      } else {
+        stored.set(name, value);
+      }
+    });
   }
 
   /// Puts the items that were added or moved forwards ahead of the stored ones. An item that is

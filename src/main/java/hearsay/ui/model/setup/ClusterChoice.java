@@ -122,43 +122,40 @@ public final class ClusterChoice {
   /// the steps of a manual run instead, which suit every order because no delivery causes another
   /// message.
   public void askFor(Rule wanted) {
-    ifReplaceable(
-        () -> {
-          var now = run.setup();
-          if (wanted != now.rule()
-              && wanted.isOperationBased()
-              && now.rule().isOperationBased()
-              && now.isManual()) {
-            run.replayUnder(wanted, () -> change(setupWith(wanted)));
-          } else if (gossip.allows(wanted)) {
-            change(setupWith(wanted));
-          }
-        });
+    ifReplaceable(() -> {
+      var now = run.setup();
+      if (wanted != now.rule()
+          && wanted.isOperationBased()
+          && now.rule().isOperationBased()
+          && now.isManual()) {
+        run.replayUnder(wanted, () -> change(setupWith(wanted)));
+      } else if (gossip.allows(wanted)) {
+        change(setupWith(wanted));
+      }
+    });
   }
 
   /// Starts over with a bug injected.
   public void askFor(InjectedBug nextBug) {
-    ifReplaceable(
-        () -> {
-          if (gossip.allows(Rule.PN, nextBug)) {
-            change(setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug));
-          }
-        });
+    ifReplaceable(() -> {
+      if (gossip.allows(Rule.PN, nextBug)) {
+        change(setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug));
+      }
+    });
   }
 
   /// Starts over with another number of nodes. Unlike [ClusterShape#setNodes(int)], it leaves no
   /// earlier update for the new nodes to catch up on.
   public void askForNodes(int count) {
-    ifReplaceable(
-        () -> {
-          var now = run.setup();
-          int most = now.hasManualDelivery() ? ClusterSettings.MAX_MANUAL_NODES : shape.maxNodes();
-          if (count > most) {
-            captions.showText(TEXTS.phrase("nodes.most", "" + most));
-          } else {
-            change(now.withNodes(count).withTopology(now.topology().grownTo(count)));
-          }
-        });
+    ifReplaceable(() -> {
+      var now = run.setup();
+      int most = now.hasManualDelivery() ? ClusterSettings.MAX_MANUAL_NODES : shape.maxNodes();
+      if (count > most) {
+        captions.showText(TEXTS.phrase("nodes.most", "" + most));
+      } else {
+        change(now.withNodes(count).withTopology(now.topology().grownTo(count)));
+      }
+    });
   }
 
   /// Plays the scene again with a comparison cluster beside the main cluster.
@@ -168,30 +165,28 @@ public final class ClusterChoice {
 
   /// Starts over with two clusters that gossip in rounds, or says why this setup cannot.
   public void askForRace(GossipMode own, GossipStyle other) {
-    ifReplaceable(
-        () -> {
-          if (gossip.canChangeTo(own)) {
-            run.compare(run.setup().withGossipMode(own), TwinVariant.of(other));
-          }
-        });
+    ifReplaceable(() -> {
+      if (gossip.canChangeTo(own)) {
+        run.compare(run.setup().withGossipMode(own), TwinVariant.of(other));
+      }
+    });
   }
 
   /// Starts over with the write-ahead log on or off, unless nothing would change.
   public void askForLog(boolean isLogged) {
-    ifReplaceable(
-        () -> {
-          var now = run.setup();
-          var wanted =
-              (now.bug().appliesTo(now.rule(), isLogged) ? now : now.withBug(InjectedBug.NONE))
-                  .withLog(isLogged && now.rule().supportsLog());
-          if (run.comparison()
-              .filter(it -> it.mainSettings(wanted).isLogged() != wanted.isLogged())
-              .isPresent()) {
-            captions.showText(TEXTS.phrase("choice.log.twin", twin.otherTitle(), isLogged ? 1 : 0));
-          } else {
-            change(wanted);
-          }
-        });
+    ifReplaceable(() -> {
+      var now = run.setup();
+      var wanted =
+          (now.bug().appliesTo(now.rule(), isLogged) ? now : now.withBug(InjectedBug.NONE))
+              .withLog(isLogged && now.rule().supportsLog());
+      if (run.comparison()
+          .filter(it -> it.mainSettings(wanted).isLogged() != wanted.isLogged())
+          .isPresent()) {
+        captions.showText(TEXTS.phrase("choice.log.twin", twin.otherTitle(), isLogged ? 1 : 0));
+      } else {
+        change(wanted);
+      }
+    });
   }
 
   /// Asks first if the change ends a comparison or disconnects external nodes.
@@ -244,14 +239,13 @@ public final class ClusterChoice {
 
   /// Runs a command in its turn, unless a lesson then forbids replacing the cluster.
   public void ifReplaceable(Runnable replace) {
-    gate.press(
-        () -> {
-          captions.showText(gate.refusal());
-          if (gate.refusal().isEmpty()) {
-            dismissConfirmation();
-            replace.run();
-          }
-        });
+    gate.press(() -> {
+      captions.showText(gate.refusal());
+      if (gate.refusal().isEmpty()) {
+        dismissConfirmation();
+        replace.run();
+      }
+    });
   }
 
   /// The current setup, as a new cluster would get it.
@@ -320,32 +314,28 @@ public final class ClusterChoice {
 
   /// Begins a scene with an earlier setup, unless the cluster has that setup and no faults.
   public void returnTo(ClusterSettings earlier) {
-    gate.press(
-        () -> {
-          var now = run.latest();
-          boolean isSame =
-              prepare(earlier).withHopNanos(earlier.hopNanos()).equals(setup())
-                  && !now.isPaused()
-                  && !now.waitsForUser()
-                  && now.down().isEmpty()
-                  && now.links().values().stream()
-                      .allMatch(it -> it.faults().equals(LinkFaults.NONE));
-          if (!isSame) {
-            start(
-                Scene.Kind.USER, earlier, () -> captions.showText(TEXTS.phrase("lesson.restored")));
-          }
-        });
+    gate.press(() -> {
+      var now = run.latest();
+      boolean isSame =
+          prepare(earlier).withHopNanos(earlier.hopNanos()).equals(setup())
+              && !now.isPaused()
+              && !now.waitsForUser()
+              && now.down().isEmpty()
+              && now.links().values().stream().allMatch(it -> it.faults().equals(LinkFaults.NONE));
+      if (!isSame) {
+        start(Scene.Kind.USER, earlier, () -> captions.showText(TEXTS.phrase("lesson.restored")));
+      }
+    });
   }
 
   /// Begins a scene with the message delay and the seed of its setup, without a comparison.
   public void start(Scene.Kind kind, ClusterSettings wanted, Runnable done) {
-    gate.press(
-        () -> {
-          dismissConfirmation();
-          pace.change(wanted.hopNanos());
-          var scene = new Scene(kind, wanted, List.of());
-          run.beginAlone(scene, Callback.of(_ -> done.run(), notices::failedToStart));
-        });
+    gate.press(() -> {
+      dismissConfirmation();
+      pace.change(wanted.hopNanos());
+      var scene = new Scene(kind, wanted, List.of());
+      run.beginAlone(scene, Callback.of(_ -> done.run(), notices::failedToStart));
+    });
   }
 
   /// Ends a comparison in which both clusters run the user's rule, and differ in their network.

@@ -140,10 +140,8 @@ public final class ClusterShape {
   /// Whether fault-free links were added to a cluster that has degraded links.
   private static boolean addsHealthyLinks(ClusterSnapshot before, ClusterSnapshot now) {
     return now.links().values().stream()
-            .anyMatch(
-                link ->
-                    !before.links().containsKey(link.link())
-                        && link.faults().equals(LinkFaults.NONE))
+            .anyMatch(link ->
+                !before.links().containsKey(link.link()) && link.faults().equals(LinkFaults.NONE))
         && before.links().values().stream()
             .anyMatch(link -> !link.faults().withSevered(false).equals(LinkFaults.NONE));
   }

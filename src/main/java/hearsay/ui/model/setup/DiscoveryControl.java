@@ -61,13 +61,12 @@ public final class DiscoveryControl {
   }
 
   public void startDiscovery() {
-    gate.press(
-        () -> {
-          var found = gate.latest().environment().discovery();
-          if (found != null && found.isEmbedded() && !found.isRunning()) {
-            gate.take(new Step.RestartDiscovery());
-          }
-        });
+    gate.press(() -> {
+      var found = gate.latest().environment().discovery();
+      if (found != null && found.isEmbedded() && !found.isRunning()) {
+        gate.take(new Step.RestartDiscovery());
+      }
+    });
   }
 
   public void clear() {

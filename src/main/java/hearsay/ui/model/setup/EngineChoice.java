@@ -100,12 +100,11 @@ public final class EngineChoice {
   }
 
   private void askFor(Map<String, String> chosen) {
-    run.submit(
-        () ->
-            run.begin(
-                Scene.of(run.setup()),
-                run.engines().getFirst().withOptions(chosen),
-                Callback.of(_ -> {}, notices::failedToStart)));
+    run.submit(() ->
+        run.begin(
+            Scene.of(run.setup()),
+            run.engines().getFirst().withOptions(chosen),
+            Callback.of(_ -> {}, notices::failedToStart)));
   }
 
   private Capabilities currentAbilities() {

@@ -46,14 +46,13 @@ public final class GossipChoice {
 
   /// Takes a step that changes the gossip, or says why the cluster cannot.
   public void changeMode(UnaryOperator<GossipMode> change) {
-    gate.press(
-        () -> {
-          var now = gate.latest().rounds().mode();
-          var wanted = change.apply(now);
-          if (!wanted.equals(now) && gate.isOpen() && canChangeTo(wanted)) {
-            gate.take(new Step.SetGossip(wanted));
-          }
-        });
+    gate.press(() -> {
+      var now = gate.latest().rounds().mode();
+      var wanted = change.apply(now);
+      if (!wanted.equals(now) && gate.isOpen() && canChangeTo(wanted)) {
+        gate.take(new Step.SetGossip(wanted));
+      }
+    });
   }
 
   /// Returns whether the cluster can use a mode. If not, shows the reason. It belongs in a press.
@@ -102,12 +101,11 @@ public final class GossipChoice {
 
   /// Restarts the nodes with other settings of the tree, keeping their state and their messages.
   public void changeTree(UnaryOperator<GossipSettings> change) {
-    gate.press(
-        () -> {
-          if (treeGate.isOpenNow()) {
-            restart(change.apply(run.setup().gossip()));
-          }
-        });
+    gate.press(() -> {
+      if (treeGate.isOpenNow()) {
+        restart(change.apply(run.setup().gossip()));
+      }
+    });
   }
 
   private void restart(GossipSettings wanted) {

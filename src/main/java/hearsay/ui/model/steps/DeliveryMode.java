@@ -53,13 +53,12 @@ public final class DeliveryMode {
   }
 
   public void setManual(boolean isManual) {
-    gate.press(
-        () -> {
-          if (refusal().isEmpty()) {
-            gate.take(new Step.SetManual(isManual));
-          } else {
-            captions.showText(refusal());
-          }
-        });
+    gate.press(() -> {
+      if (refusal().isEmpty()) {
+        gate.take(new Step.SetManual(isManual));
+      } else {
+        captions.showText(refusal());
+      }
+    });
   }
 }

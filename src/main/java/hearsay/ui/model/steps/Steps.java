@@ -196,13 +196,12 @@ public final class Steps {
   public void goTo(Chip chip) {
     var clicked = timeline.run();
     int taken = clicked.forgotten() + chip.step() + 1;
-    gate.press(
-        () -> {
-          if (timeline.run().scene().equals(clicked.scene())) {
-            boolean isAhead = chip.press() > run.script().outline().pressIndex();
-            jump(() -> goTo(chip, clicked.presses().size(), isAhead, taken));
-          }
-        });
+    gate.press(() -> {
+      if (timeline.run().scene().equals(clicked.scene())) {
+        boolean isAhead = chip.press() > run.script().outline().pressIndex();
+        jump(() -> goTo(chip, clicked.presses().size(), isAhead, taken));
+      }
+    });
   }
 
   /// The editor may have added clicked steps to the scene's `listed` presses, before those ahead.
@@ -218,12 +217,11 @@ public final class Steps {
 
   /// Shows the start of one of the [SceneList#scenes], unless an earlier press removes it.
   public void goToScene(int index) {
-    jump(
-        () -> {
-          if (index < run.script().outline().scenes().size()) {
-            run.goToScene(index);
-          }
-        });
+    jump(() -> {
+      if (index < run.script().outline().scenes().size()) {
+        run.goToScene(index);
+      }
+    });
   }
 
   /// Discards what the user has improvised, and shows where they left the story.
@@ -237,13 +235,12 @@ public final class Steps {
   }
 
   private void jump(Runnable move) {
-    gate.press(
-        () -> {
-          if (canJump()) {
-            leaveMoment();
-            keepingEdits.accept(move);
-          }
-        });
+    gate.press(() -> {
+      if (canJump()) {
+        leaveMoment();
+        keepingEdits.accept(move);
+      }
+    });
   }
 
   private boolean canJump() {

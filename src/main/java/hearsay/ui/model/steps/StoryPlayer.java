@@ -105,25 +105,23 @@ public final class StoryPlayer {
 
   public void play(
       Lecture story, Runnable prepare, Runnable opened, Consumer<StoryException> unsuited) {
-    run.submit(
-        () -> {
-          try {
-            check(story, /* isRevision= */ false);
-            modes.startNew(
-                () -> {
-                  prepare.run();
-                  start(
-                      story,
-                      /* isRevision= */ false,
-                      () -> {
-                        onOpened.accept(story);
-                        opened.run();
-                      });
-                });
-          } catch (StoryException wrong) {
-            unsuited.accept(wrong);
-          }
+    run.submit(() -> {
+      try {
+        check(story, /* isRevision= */ false);
+        modes.startNew(() -> {
+          prepare.run();
+          start(
+              story,
+              /* isRevision= */ false,
+              () -> {
+                onOpened.accept(story);
+                opened.run();
+              });
         });
+      } catch (StoryException wrong) {
+        unsuited.accept(wrong);
+      }
+    });
   }
 
   /// Starts a story that has passed [#check]. It belongs in a press.
@@ -188,15 +186,14 @@ public final class StoryPlayer {
 
   private void copyNow(Consumer<String> clipboard) {
     written()
-        .ifPresent(
-            story -> {
-              clipboard.accept(story.line());
-              var remark = remark(story);
-              captions.showText(
-                  remark.isEmpty()
-                      ? TEXTS.phrase("copy.done", story.line())
-                      : TEXTS.phrase("copy.remark", remark));
-            });
+        .ifPresent(story -> {
+          clipboard.accept(story.line());
+          var remark = remark(story);
+          captions.showText(
+              remark.isEmpty()
+                  ? TEXTS.phrase("copy.done", story.line())
+                  : TEXTS.phrase("copy.remark", remark));
+        });
   }
 
   /// Says how a replay of the story may differ from the listed steps; empty if it cannot.

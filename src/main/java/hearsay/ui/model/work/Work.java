@@ -149,12 +149,11 @@ public final class Work {
     return answered(key)
         .findFirst()
         .filter(whole -> whole.isFinished() && !hasPassed(key))
-        .map(
-            whole ->
-                attempts(key)
-                    .filter(it -> !it.isWhole() && it.isFinished())
-                    .filter(it -> millisOf(it) > whole.workedMillis())
-                    .findFirst()
-                    .orElse(whole));
+        .map(whole ->
+            attempts(key)
+                .filter(it -> !it.isWhole() && it.isFinished())
+                .filter(it -> millisOf(it) > whole.workedMillis())
+                .findFirst()
+                .orElse(whole));
   }
 }

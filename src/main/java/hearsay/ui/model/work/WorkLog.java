@@ -100,16 +100,15 @@ public record WorkLog(List<Dated> entries, List<String> damage) {
   private static WorkLog read(Stream<String> lines) {
     var latest = new HashMap<String, String[]>();
     var damage = new ArrayList<String>();
-    lines.forEachOrdered(
-        line -> {
-          var rest = line.substring(Math.min(CHECKSUM_CHARS + 1, line.length()));
-          var fields = rest.split(" ", 4);
-          if (fields.length == 4 && line.startsWith(checksum(rest) + " ")) {
-            latest.put(fields[2], fields);
-          } else if (!line.isBlank() && !line.endsWith(HEADER)) {
-            damage.add(checksum(line));
-          }
-        });
+    lines.forEachOrdered(line -> {
+      var rest = line.substring(Math.min(CHECKSUM_CHARS + 1, line.length()));
+      var fields = rest.split(" ", 4);
+      if (fields.length == 4 && line.startsWith(checksum(rest) + " ")) {
+        latest.put(fields[2], fields);
+      } else if (!line.isBlank() && !line.endsWith(HEADER)) {
+        damage.add(checksum(line));
+      }
+    });
     var entries = new ArrayList<Dated>();
     for (var fields : latest.values()) {
       var type = KINDS.get(fields[1]);

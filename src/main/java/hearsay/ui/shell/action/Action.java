@@ -48,10 +48,9 @@ public record Action(
   public static <T> List<Action> choices(
       List<T> values, T current, Function<T, String> name, Consumer<T> choose) {
     return values.stream()
-        .map(
-            value ->
-                named(name.apply(value), () -> choose.accept(value))
-                    .checkedIf(() -> value.equals(current)))
+        .map(value ->
+            named(name.apply(value), () -> choose.accept(value))
+                .checkedIf(() -> value.equals(current)))
         .toList();
   }
 

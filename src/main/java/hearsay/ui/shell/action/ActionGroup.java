@@ -61,12 +61,11 @@ public record ActionGroup(
     return isDynamic
         ? Stream.empty()
         : entries.get().stream()
-            .flatMap(
-                entry ->
-                    switch (entry) {
-                      case Action action -> Stream.of(action);
-                      case ActionGroup group -> group.fixedActions();
-                      case MenuEntry.Separator _ -> Stream.empty();
-                    });
+            .flatMap(entry ->
+                switch (entry) {
+                  case Action action -> Stream.of(action);
+                  case ActionGroup group -> group.fixedActions();
+                  case MenuEntry.Separator _ -> Stream.empty();
+                });
   }
 }

@@ -80,16 +80,10 @@ public final class ActionSearch {
     record Ranked(Result result, Query.Match match, boolean isDisabled, int pathLength) {}
     var query = new Query(text);
     return all.stream()
-        .flatMap(
-            it ->
-                query.match(it).stream()
-                    .map(
-                        match ->
-                            new Ranked(
-                                it,
-                                match,
-                                !it.action().isEnabled(),
-                                Query.words(it.path()).size())))
+        .flatMap(it ->
+            query.match(it).stream()
+                .map(match ->
+                    new Ranked(it, match, !it.action().isEnabled(), Query.words(it.path()).size())))
         .sorted(
             Comparator.comparing(Ranked::match)
                 .thenComparing(Ranked::isDisabled)

@@ -73,12 +73,11 @@ final class PreferencesForm extends GridPane {
     }
     appearance
         .languageProperty()
-        .subscribe(
-            tag -> {
-              // The command line may have overridden the saved language.
-              var isSystem = tag.isEmpty() && Language.current().equals(Language.ofSystem());
-              select(language, isSystem ? "" : Language.current().toLanguageTag());
-            });
+        .subscribe(tag -> {
+          // The command line may have overridden the saved language.
+          var isSystem = tag.isEmpty() && Language.current().equals(Language.ofSystem());
+          select(language, isSystem ? "" : Language.current().toLanguageTag());
+        });
     onChoice(language, appearance::setLanguage);
   }
 
@@ -90,13 +89,12 @@ final class PreferencesForm extends GridPane {
         isDefault);
     resetStartup.disableProperty().bind(isDefault);
     resetStartup.setOnAction(_ -> start.chosenProperty().set(LabSettings.DEFAULT.start()));
-    saveStartup.setOnAction(
-        _ -> {
-          var size = windowSize.get();
-          if (!start.matchesCurrent(size)) {
-            start.toggle(size);
-          }
-        });
+    saveStartup.setOnAction(_ -> {
+      var size = windowSize.get();
+      if (!start.matchesCurrent(size)) {
+        start.toggle(size);
+      }
+    });
   }
 
   private void select(ToggleGroup group, String value) {
@@ -110,11 +108,10 @@ final class PreferencesForm extends GridPane {
   private void onChoice(ToggleGroup group, Consumer<String> action) {
     group
         .selectedToggleProperty()
-        .subscribe(
-            (_, button) -> {
-              if (button != null && !isUpdating) {
-                action.accept((String) button.getUserData());
-              }
-            });
+        .subscribe((_, button) -> {
+          if (button != null && !isUpdating) {
+            action.accept((String) button.getUserData());
+          }
+        });
   }
 }

@@ -118,11 +118,10 @@ final class GossipControls extends VBox {
     LocalizedBindings.bind(button.textProperty(), () -> TEXTS.get("style." + style.keyword()));
     Tooltips.describe(button, () -> TEXTS.get("about." + style.keyword()));
     settings.subscribe(now -> button.setSelected(now.mode.style() == style));
-    button.setOnAction(
-        _ -> {
-          button.setSelected(mode().style() == style);
-          choice.changeMode(it -> it.withStyle(style));
-        });
+    button.setOnAction(_ -> {
+      button.setSelected(mode().style() == style);
+      choice.changeMode(it -> it.withStyle(style));
+    });
     return button;
   }
 
@@ -185,9 +184,8 @@ final class GossipControls extends VBox {
   }
 
   private void setStopAfter(int rounds) {
-    choice.changeMode(
-        it ->
-            it.style() == GossipStyle.PUSH ? new GossipMode(it.style(), it.fanout(), rounds) : it);
+    choice.changeMode(it ->
+        it.style() == GossipStyle.PUSH ? new GossipMode(it.style(), it.fanout(), rounds) : it);
   }
 
   private MenuButton numberMenu(
@@ -211,14 +209,12 @@ final class GossipControls extends VBox {
         () -> TEXTS.get(id, shown.apply(current.applyAsInt(settings.get()))),
         settings);
     LocalizedBindings.bindAccessibleText(menu);
-    menu.setOnShowing(
-        _ -> {
-          int now = current.applyAsInt(settings.get());
-          var actions =
-              Action.choices(
-                  values, now, value -> TEXTS.get(id, shown.apply(value)), choose::accept);
-          menu.getItems().setAll(ActionMenus.items(actions));
-        });
+    menu.setOnShowing(_ -> {
+      int now = current.applyAsInt(settings.get());
+      var actions =
+          Action.choices(values, now, value -> TEXTS.get(id, shown.apply(value)), choose::accept);
+      menu.getItems().setAll(ActionMenus.items(actions));
+    });
     return menu;
   }
 

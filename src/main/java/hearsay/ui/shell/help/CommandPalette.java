@@ -44,12 +44,11 @@ public final class CommandPalette extends StackPane {
     commandQuery.setPromptText(prompt);
     commandQuery.setAccessibleText(prompt);
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
-    setOnMouseClicked(
-        click -> {
-          if (equals(click.getTarget()) && click.getButton() == MouseButton.PRIMARY) {
-            close();
-          }
-        });
+    setOnMouseClicked(click -> {
+      if (equals(click.getTarget()) && click.getButton() == MouseButton.PRIMARY) {
+        close();
+      }
+    });
     window.getChildren().add(this);
     applyCss(); // the field ignores typing until it has a skin
     commandQuery.requestFocus();
@@ -77,15 +76,14 @@ public final class CommandPalette extends StackPane {
       search.addMenus(unlisted.groups());
       var palette = new CommandPalette(scene, TEXTS.get("palette"));
       palette.showResults(search);
-      unlisted.load(
-          results -> {
-            search.addAll(results);
-            var selected = palette.commandResults.getSelectionModel().getSelectedItem();
-            palette.list(search);
-            if (selected != null) {
-              palette.select(palette.commandResults.getItems().indexOf(selected));
-            }
-          });
+      unlisted.load(results -> {
+        search.addAll(results);
+        var selected = palette.commandResults.getSelectionModel().getSelectedItem();
+        palette.list(search);
+        if (selected != null) {
+          palette.select(palette.commandResults.getItems().indexOf(selected));
+        }
+      });
     }
   }
 
@@ -94,15 +92,14 @@ public final class CommandPalette extends StackPane {
     var palette = new CommandPalette(scene, prompt);
     Visibility.set(palette.commandResults, false);
     palette.commandHint.setText(prompt);
-    palette.commandQuery.setOnAction(
-        event -> {
-          if (accept.test(palette.commandQuery.getText())) {
-            palette.close();
-          } else {
-            palette.commandHint.getStyleClass().setAll("label", "refusal");
-            palette.commandQuery.selectAll();
-          }
-        });
+    palette.commandQuery.setOnAction(event -> {
+      if (accept.test(palette.commandQuery.getText())) {
+        palette.close();
+      } else {
+        palette.commandHint.getStyleClass().setAll("label", "refusal");
+        palette.commandQuery.selectAll();
+      }
+    });
   }
 
   private void showResults(ActionSearch search) {

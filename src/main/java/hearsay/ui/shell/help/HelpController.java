@@ -88,13 +88,12 @@ public final class HelpController {
     LocalizedBindings.onLanguageChange(root, this::rebuild);
     sheet.accessibleTextProperty().bind(title.textProperty());
     root.visibleProperty()
-        .subscribe(
-            (before, isShown) -> {
-              if (isShown) {
-                helpQuery.clear();
-                sheet.requestFocus();
-              }
-            });
+        .subscribe((before, isShown) -> {
+          if (isShown) {
+            helpQuery.clear();
+            sheet.requestFocus();
+          }
+        });
   }
 
   private void rebuild() {

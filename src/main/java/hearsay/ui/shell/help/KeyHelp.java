@@ -38,14 +38,13 @@ record KeyHelp(String title, List<Line> lines) {
   /// One group per menu, listing the actions that have a shortcut.
   static List<KeyHelp> shortcuts(ActionList actions) {
     return actions.menus().stream()
-        .map(
-            menu ->
-                new KeyHelp(
-                    menu.text().get(),
-                    menu.fixedActions()
-                        .filter(action -> !action.shortcuts().isEmpty())
-                        .flatMap(KeyHelp::linesOf)
-                        .toList()))
+        .map(menu ->
+            new KeyHelp(
+                menu.text().get(),
+                menu.fixedActions()
+                    .filter(action -> !action.shortcuts().isEmpty())
+                    .flatMap(KeyHelp::linesOf)
+                    .toList()))
         .toList();
   }
 
@@ -53,9 +52,8 @@ record KeyHelp(String title, List<Line> lines) {
     return new KeyHelp(
         title,
         lines.stream()
-            .filter(
-                line ->
-                    ActionSearch.matches(title + " " + line.keys() + " " + line.meaning(), query))
+            .filter(line ->
+                ActionSearch.matches(title + " " + line.keys() + " " + line.meaning(), query))
             .toList());
   }
 

@@ -44,11 +44,9 @@ final class LessonSearch {
   static void load(Lessons lessons, Consumer<List<Result>> found) {
     found.accept(Course.TOPICS.stream().map(each -> result(each, lessons)).toList());
     var _ =
-        COURSE.thenAccept(
-            course ->
-                Platform.runLater(
-                    () ->
-                        found.accept(course.stream().map(each -> result(each, lessons)).toList())));
+        COURSE.thenAccept(course ->
+            Platform.runLater(
+                () -> found.accept(course.stream().map(each -> result(each, lessons)).toList())));
   }
 
   private static Result result(CourseTopic topic, Lessons lessons) {

@@ -48,10 +48,8 @@ public record UnlistedActions(LabViewModel lab, Function<String, Action> lookUp)
   void load(Consumer<List<Result>> found) {
     lab.lessons()
         .contents()
-        .loadScenes(
-            all ->
-                found.accept(
-                    all.stream().filter(LectureScene::hasConcept).map(this::scene).toList()));
+        .loadScenes(all ->
+            found.accept(all.stream().filter(LectureScene::hasConcept).map(this::scene).toList()));
     LessonSearch.load(lab.lessons(), found);
   }
 

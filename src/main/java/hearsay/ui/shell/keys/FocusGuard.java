@@ -112,11 +112,10 @@ public final class FocusGuard {
   /// focus.
   private static boolean managesOwnFocus(Node node) {
     return Stream.iterate(node, each -> each != null, Node::getParent)
-        .anyMatch(
-            each ->
-                each.getStyleClass().contains("lesson-pane")
-                    || each.getStyleClass().contains("practice")
-                    || each.getStyleClass().contains("side-picker"));
+        .anyMatch(each ->
+            each.getStyleClass().contains("lesson-pane")
+                || each.getStyleClass().contains("practice")
+                || each.getStyleClass().contains("side-picker"));
   }
 
   static boolean isWithin(@Nullable Node node, Node container) {

@@ -35,11 +35,10 @@ record PracticeKeys(
     boolean isCommand = modifiers == Modifiers.SHORTCUT || code.isFunctionKey();
     return actions
         .find(RemoteKeys.meaning(event, code).map(Shortcut::of).orElse(Shortcut.of(event, code)))
-        .filter(
-            it ->
-                it.id().equals("command.blank")
-                    ? mayBlank(event, code)
-                    : isCommand && FOR_WINDOW.contains(it.id()))
+        .filter(it ->
+            it.id().equals("command.blank")
+                ? mayBlank(event, code)
+                : isCommand && FOR_WINDOW.contains(it.id()))
         .map(Action::handler);
   }
 

@@ -68,13 +68,12 @@ public final class RemoteKeys {
     var code = reader.translate(event);
     boolean isRepeat = held.press(event, code);
     action(event, code)
-        .ifPresent(
-            action -> {
-              event.consume();
-              if (!isRepeat && !panels.unblank()) {
-                action.run();
-              }
-            });
+        .ifPresent(action -> {
+          event.consume();
+          if (!isRepeat && !panels.unblank()) {
+            action.run();
+          }
+        });
   }
 
   /// A remote's start button sends F5 and Esc in turn.

@@ -113,11 +113,10 @@ public final class BarController {
     var present = actions.get("name.projector");
     bind(
         projector,
-        present.withText(
-            () ->
-                presenting.get()
-                    ? TEXTS.get("present.end")
-                    : TEXTS.get("present.start", present.shortcutText())),
+        present.withText(() ->
+            presenting.get()
+                ? TEXTS.get("present.end")
+                : TEXTS.get("present.start", present.shortcutText())),
         presenting);
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
     bindRule();
@@ -273,25 +272,21 @@ public final class BarController {
     // The tooltip belongs to the parent, because a disabled control gets no mouse events.
     Tooltips.install(consistencyBox, tip, setup);
     LocalizedBindings.bind(consistency.accessibleHelpProperty(), tip, setup);
-    consistency.setOnShowing(
-        event ->
-            consistency
-                .getItems()
-                .setAll(
-                    ActionMenus.items(
-                        cluster.order().isPresent()
-                            ? cluster.orders()
-                            : cluster.consistencyLevels())));
+    consistency.setOnShowing(event ->
+        consistency
+            .getItems()
+            .setAll(
+                ActionMenus.items(
+                    cluster.order().isPresent() ? cluster.orders() : cluster.consistencyLevels())));
   }
 
   private void refresh() {
-    buttons.forEach(
-        (button, action) -> {
-          button.setDisable(!action.isEnabled());
-          if (button instanceof ToggleButton toggle) {
-            toggle.setSelected(action.isChecked());
-          }
-        });
+    buttons.forEach((button, action) -> {
+      button.setDisable(!action.isEnabled());
+      if (button instanceof ToggleButton toggle) {
+        toggle.setSelected(action.isChecked());
+      }
+    });
     paceBox.setDisable(pause.isDisable() || !cluster.canSetDelay());
     var hasOrder = cluster.order().isPresent();
     consistency.setDisable(!(hasOrder ? cluster.canChooseRule() : cluster.canChooseConsistency()));

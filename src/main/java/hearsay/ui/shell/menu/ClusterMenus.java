@@ -105,11 +105,10 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   private Action round() {
     var round = Action.of(KeyCommand.ROUND, () -> lab.nodes().runRound(selectedNode()));
     return round
-        .withText(
-            () ->
-                lab.snapshotProperty().get().rounds().isOn()
-                    ? TEXTS.get("network.round")
-                    : round.text().get())
+        .withText(() ->
+            lab.snapshotProperty().get().rounds().isOn()
+                ? TEXTS.get("network.round")
+                : round.text().get())
         .enabledIf(() -> can(Capability.GOSSIP) && isUnlocked(lab.nodes().roundControl()));
   }
 
@@ -233,9 +232,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   Stream<Action> nodeActions(Predicate<NodeSnapshot> filter, Consumer<String> handler) {
     return sortedNodes(filter)
         .map(NodeSnapshot::name)
-        .map(
-            node ->
-                Action.named(names().in(NodeNames.printable(node)), () -> handler.accept(node)));
+        .map(node ->
+            Action.named(names().in(NodeNames.printable(node)), () -> handler.accept(node)));
   }
 
   ProcessNames names() {

@@ -153,13 +153,12 @@ record ExportMenu(
 
   private List<FileFormat> data() {
     return Stream.of(TextFormat.values())
-        .map(
-            format ->
-                new FileFormat(
-                    TEXTS.get("export." + keyword(format)),
-                    "data",
-                    "." + format.extension(),
-                    file -> sessions.export(format, file)))
+        .map(format ->
+            new FileFormat(
+                TEXTS.get("export." + keyword(format)),
+                "data",
+                "." + format.extension(),
+                file -> sessions.export(format, file)))
         .toList();
   }
 

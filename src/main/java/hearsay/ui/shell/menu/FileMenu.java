@@ -323,27 +323,24 @@ public final class FileMenu {
   public void acceptDrops(Scene scene, BooleanProperty isHovered) {
     var isInside = new AtomicBoolean();
     scene.setOnDragEntered(event -> isInside.set(true));
-    scene.setOnDragOver(
-        event -> {
-          if (fileToOpen(event.getDragboard().getFiles()).isPresent()) {
-            event.acceptTransferModes(TransferMode.COPY);
-            // GTK keeps dispatching events while it fetches the files, so the drag may have ended.
-            isHovered.set(isInside.get());
-          }
-          event.consume();
-        });
-    scene.setOnDragExited(
-        event -> {
-          isInside.set(false);
-          isHovered.set(false);
-        });
-    scene.setOnDragDropped(
-        event -> {
-          var file = fileToOpen(event.getDragboard().getFiles());
-          file.ifPresent(this::open);
-          event.setDropCompleted(file.isPresent());
-          event.consume();
-        });
+    scene.setOnDragOver(event -> {
+      if (fileToOpen(event.getDragboard().getFiles()).isPresent()) {
+        event.acceptTransferModes(TransferMode.COPY);
+        // GTK keeps dispatching events while it fetches the files, so the drag may have ended.
+        isHovered.set(isInside.get());
+      }
+      event.consume();
+    });
+    scene.setOnDragExited(event -> {
+      isInside.set(false);
+      isHovered.set(false);
+    });
+    scene.setOnDragDropped(event -> {
+      var file = fileToOpen(event.getDragboard().getFiles());
+      file.ifPresent(this::open);
+      event.setDropCompleted(file.isPresent());
+      event.consume();
+    });
   }
 
   /// Returns the first file with a known extension, or else the first file. `files` is null if the

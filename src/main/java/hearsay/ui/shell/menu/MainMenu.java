@@ -116,15 +116,14 @@ public final class MainMenu {
   private void saveProgress() {
     lab.lessons().choose();
     lab.gate()
-        .press(
-            () -> {
-              stage.getScene().getRoot().applyCss(); // creates the skins, which the lookup needs
-              if (stage.getScene().lookup("#saveProgress") instanceof ButtonBase link) {
-                link.fire();
-              }
-              Optional.ofNullable(stage.getScene().lookup("#saveProgressName"))
-                  .ifPresent(Node::requestFocus);
-            });
+        .press(() -> {
+          stage.getScene().getRoot().applyCss(); // creates the skins, which the lookup needs
+          if (stage.getScene().lookup("#saveProgress") instanceof ButtonBase link) {
+            link.fire();
+          }
+          Optional.ofNullable(stage.getScene().lookup("#saveProgressName"))
+              .ifPresent(Node::requestFocus);
+        });
   }
 
   private void editStory() {

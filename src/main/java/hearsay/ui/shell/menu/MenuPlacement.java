@@ -30,14 +30,13 @@ public final class MenuPlacement {
         };
     stage
         .showingProperty()
-        .subscribe(
-            isShown -> {
-              if (isShown) {
-                Window.getWindows().addListener(opened);
-              } else {
-                Window.getWindows().removeListener(opened);
-              }
-            });
+        .subscribe(isShown -> {
+          if (isShown) {
+            Window.getWindows().addListener(opened);
+          } else {
+            Window.getWindows().removeListener(opened);
+          }
+        });
   }
 
   /// Prevents a white shadow area around menus on platforms without transparent windows.

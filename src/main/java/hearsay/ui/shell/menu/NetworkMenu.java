@@ -139,26 +139,24 @@ record NetworkMenu(
         lab.snapshotProperty().get().links().values().stream()
             .filter(state -> state.faults().isSevered() == isCut)
             .map(state -> state.link())
-            .map(
-                link ->
-                    isDirected || NodeNames.ORDER.compare(link.from(), link.to()) < 0
-                        ? link
-                        : link.reversed())
+            .map(link ->
+                isDirected || NodeNames.ORDER.compare(link.from(), link.to()) < 0
+                    ? link
+                    : link.reversed())
             .distinct()
             .sorted(order)
             .limit(MAX_LINKS + 1)
-            .map(
-                link ->
-                    Action.named(
-                        cluster
-                            .names()
-                            .in(
-                                isDirected
-                                    ? NodeNames.printable(link.from())
-                                        + " → "
-                                        + NodeNames.printable(link.to())
-                                    : NodeNames.undirected(link)),
-                        () -> handler.accept(link)))
+            .map(link ->
+                Action.named(
+                    cluster
+                        .names()
+                        .in(
+                            isDirected
+                                ? NodeNames.printable(link.from())
+                                    + " → "
+                                    + NodeNames.printable(link.to())
+                                : NodeNames.undirected(link)),
+                    () -> handler.accept(link)))
             .collect(Collectors.toCollection(ArrayList::new));
     if (actions.size() > MAX_LINKS) {
       actions.set(MAX_LINKS, Action.of("link.more", () -> {}).enabledIf(() -> false));

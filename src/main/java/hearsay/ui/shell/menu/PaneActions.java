@@ -56,12 +56,11 @@ record PaneActions(LabViewModel lab, Stage stage) {
   Action addBookmark() {
     return Action.of(
         KeyCommand.BOOKMARK,
-        withPanes(
-            () -> {
-              lab.panes().bottomProperty().set(true);
-              layOut();
-              lab.timeline().bookmarkModel().beginEdit(lab.timeline().positionProperty().get());
-            }));
+        withPanes(() -> {
+          lab.panes().bottomProperty().set(true);
+          layOut();
+          lab.timeline().bookmarkModel().beginEdit(lab.timeline().positionProperty().get());
+        }));
   }
 
   Action rightTab(String key, int index) {

@@ -172,21 +172,19 @@ public final class PartitionController {
 
   private void installHandlers(Button button) {
     // Move the focus too, so that only the item that Enter would choose is highlighted.
-    button.setOnMouseEntered(
-        event -> {
-          button.requestFocus();
-          preview(button);
-        });
+    button.setOnMouseEntered(event -> {
+      button.requestFocus();
+      preview(button);
+    });
     button.setOnMouseExited(event -> clearPreview());
     button.setOnAction(event -> choose(button));
     button
         .focusedProperty()
-        .addListener(
-            (property, before, isFocused) -> {
-              if (isFocused) {
-                preview(button);
-              }
-            });
+        .addListener((property, before, isFocused) -> {
+          if (isFocused) {
+            preview(button);
+          }
+        });
   }
 
   /// Recomputes which links each menu item cuts, because nodes can move while the menu is open.

@@ -39,11 +39,9 @@ record PresetMenu(StartChoice start, Appearance appearance, Stage stage) {
   private List<Action> buttons() {
     return WindowPreset.PARTS.stream()
         .filter(part -> !WindowPreset.MENU_ONLY.contains(part))
-        .map(
-            part ->
-                Action.named(
-                        TEXTS.get("preset.show", TEXTS.get("name." + part)), () -> toggle(part))
-                    .checkedIf(() -> !appearance.hiddenProperty().get().contains(part)))
+        .map(part ->
+            Action.named(TEXTS.get("preset.show", TEXTS.get("name." + part)), () -> toggle(part))
+                .checkedIf(() -> !appearance.hiddenProperty().get().contains(part)))
         .toList();
   }
 

@@ -82,11 +82,10 @@ public final class ScaleWindow {
     LocalizedBindings.bind(opened.titleProperty(), () -> TEXTS.get("scale.title"));
     opened.getIcons().setAll(AppIcon.sizes());
     opened.initOwner(main);
-    opened.setOnHidden(
-        event -> {
-          scale.cancel();
-          stage = null;
-        });
+    opened.setOnHidden(event -> {
+      scale.cancel();
+      stage = null;
+    });
     stage = opened;
     opened.show();
   }

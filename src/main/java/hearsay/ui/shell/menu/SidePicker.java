@@ -74,12 +74,11 @@ final class SidePicker extends VBox {
     toggle.setMaxWidth(Double.MAX_VALUE);
     toggle.setOnAction(_ -> pick(node, false));
     // A button does not fire while Shift is down.
-    toggle.setOnMouseClicked(
-        click -> {
-          if (click.isShiftDown()) {
-            pick(node, true);
-          }
-        });
+    toggle.setOnMouseClicked(click -> {
+      if (click.isShiftDown()) {
+        pick(node, true);
+      }
+    });
     toggles.add(toggle);
   }
 

@@ -72,10 +72,9 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
 
   private List<ActionGroup> perItem(Function<Item, Operation> update, Mode mode) {
     return Stream.of(Item.values())
-        .map(
-            item ->
-                ActionGroup.dynamic("", () -> perNode(update.apply(item), mode))
-                    .withText(() -> CartNames.item(item)))
+        .map(item ->
+            ActionGroup.dynamic("", () -> perNode(update.apply(item), mode))
+                .withText(() -> CartNames.item(item)))
         .toList();
   }
 

@@ -74,22 +74,20 @@ final class PaneContainer extends Region {
       dependency.addListener((_, _, _) -> requestLayout());
     }
     // Create the panes lazily, because only the details show them.
-    isAllowed.subscribe(
-        allowed -> {
-          if (allowed && sides == null) {
-            sides = sides(right.get(), bottom.get());
-          }
-        });
+    isAllowed.subscribe(allowed -> {
+      if (allowed && sides == null) {
+        sides = sides(right.get(), bottom.get());
+      }
+    });
     choice
         .gossipProperty()
-        .subscribe(
-            isOpen -> {
-              if (isOpen && gossip == null) {
-                gossip = gossipPanel.get();
-                gossip.visibleProperty().bind(choice.gossipProperty());
-                getChildren().add(1, gossip);
-              }
-            });
+        .subscribe(isOpen -> {
+          if (isOpen && gossip == null) {
+            gossip = gossipPanel.get();
+            gossip.visibleProperty().bind(choice.gossipProperty());
+            getChildren().add(1, gossip);
+          }
+        });
   }
 
   private Sides sides(Region right, Region bottom) {

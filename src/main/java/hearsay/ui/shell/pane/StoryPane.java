@@ -68,12 +68,11 @@ public final class StoryPane extends VBox {
     editor.lineProperty().subscribe((_, _) -> showPlace());
     editor.mistakeProperty().subscribe(this::mark);
     area.textProperty()
-        .subscribe(
-            (_, typed) -> {
-              if (!isFollowing) {
-                editor.type(typed);
-              }
-            });
+        .subscribe((_, typed) -> {
+          if (!isFollowing) {
+            editor.type(typed);
+          }
+        });
   }
 
   /// Shows the pane at the right of `room` while the editor is open. It is created on first use.
@@ -83,15 +82,14 @@ public final class StoryPane extends VBox {
       BorderPane room, StoryEditor editor, Consumer<Window> save, Node home) {
     editor
         .shownProperty()
-        .subscribe(
-            (_, isShown) -> {
-              if (room.getRight() == null) {
-                var pane = new StoryPane(editor, save, home);
-                pane.maxWidthProperty().bind(room.widthProperty().multiply(MAX_WIDTH_FRACTION));
-                room.setRight(pane);
-              }
-              ((StoryPane) room.getRight()).show(isShown);
-            });
+        .subscribe((_, isShown) -> {
+          if (room.getRight() == null) {
+            var pane = new StoryPane(editor, save, home);
+            pane.maxWidthProperty().bind(room.widthProperty().multiply(MAX_WIDTH_FRACTION));
+            room.setRight(pane);
+          }
+          ((StoryPane) room.getRight()).show(isShown);
+        });
   }
 
   /// Whether the story's text has the focus and uses this key, with or without Ctrl. The keys of a
@@ -113,12 +111,11 @@ public final class StoryPane extends VBox {
     setManaged(isShown);
     if (isShown) {
       // The click that opened the pane moves the focus to the graph first.
-      Platform.runLater(
-          () -> {
-            area.requestFocus();
-            showPlace();
-            mark(editor.mistakeProperty().get());
-          });
+      Platform.runLater(() -> {
+        area.requestFocus();
+        showPlace();
+        mark(editor.mistakeProperty().get());
+      });
     }
   }
 

@@ -27,11 +27,10 @@ public final class ClassroomBanner extends HBox {
     setAlignment(Pos.CENTER_LEFT);
     network
         .classroomProperty()
-        .subscribe(
-            classroom -> {
-              classroom.ifPresent(this::show);
-              Visibility.set(this, classroom.isPresent());
-            });
+        .subscribe(classroom -> {
+          classroom.ifPresent(this::show);
+          Visibility.set(this, classroom.isPresent());
+        });
   }
 
   private void show(Classroom classroom) {

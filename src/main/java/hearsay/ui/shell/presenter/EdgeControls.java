@@ -58,14 +58,13 @@ public final class EdgeControls {
     var isUnused = new SimpleBooleanProperty(true);
     lab.appearance()
         .presenting()
-        .subscribe(
-            isOn -> {
-              if (isOn && isUnused.get()) {
-                isUnused.set(false);
-                var created = new EdgeControls(lab, room, stepsRow, overlays);
-                lab.appearance().presenting().subscribe(created::arrange);
-              }
-            });
+        .subscribe(isOn -> {
+          if (isOn && isUnused.get()) {
+            isUnused.set(false);
+            var created = new EdgeControls(lab, room, stepsRow, overlays);
+            lab.appearance().presenting().subscribe(created::arrange);
+          }
+        });
   }
 
   private EdgeControls(LabViewModel lab, BorderPane room, HBox stepsRow, Overlays overlays) {

@@ -67,11 +67,10 @@ public final class KioskGuard {
     stage.setFullScreen(true);
     kiosk
         .unattendedProperty()
-        .subscribe(
-            isAlone -> {
-              panels.closeTopmost();
-              stage.getScene().setCursor(isAlone ? Cursor.NONE : null);
-            });
+        .subscribe(isAlone -> {
+          panels.closeTopmost();
+          stage.getScene().setCursor(isAlone ? Cursor.NONE : null);
+        });
   }
 
   private void filter(InputEvent event) {

@@ -34,10 +34,8 @@ public final class PresenterView extends BorderPane {
     var status = Visibility.whileShown(this, lab.verdict().verdictProperty());
     var words =
         Visibility.whileShown(this, lab.presentation().property())
-            .flatMap(
-                shown ->
-                    status.map(
-                        it -> shown.words().map(Presentation.Words::text).orElse(it.text())));
+            .flatMap(shown ->
+                status.map(it -> shown.words().map(Presentation.Words::text).orElse(it.text())));
     setCenter(new NotesPane(lab.lessons(), notes, words));
 
     var revealed = notes.revealedProperty();

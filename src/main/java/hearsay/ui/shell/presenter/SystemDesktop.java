@@ -60,11 +60,10 @@ final class SystemDesktop implements Desktop {
 
   private void move(Stage window, Rectangle2D bounds) {
     if (window.isFullScreen() || window.isMaximized()) {
-      requests.add(
-          () -> {
-            window.setFullScreen(false);
-            window.setMaximized(false);
-          });
+      requests.add(() -> {
+        window.setFullScreen(false);
+        window.setMaximized(false);
+      });
     }
     requests.add(() -> Desktop.setBounds(window, bounds));
   }

@@ -70,12 +70,11 @@ public final class QuestionController {
     question.styleProperty().bind(size.map(pixels -> "-fx-font-size: " + pixels + "px;"));
     scene
         .focusOwnerProperty()
-        .subscribe(
-            (before, now) -> {
-              if (isAnswer(now) && !isAnswer(before)) {
-                previousFocus = before;
-              }
-            });
+        .subscribe((before, now) -> {
+          if (isAnswer(now) && !isAnswer(before)) {
+            previousFocus = before;
+          }
+        });
   }
 
   private void setShown(boolean isShown) {

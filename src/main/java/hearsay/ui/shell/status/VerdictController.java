@@ -149,11 +149,10 @@ public final class VerdictController {
     pill.visibleProperty().bind(covered.not().or(viewModel.verdict().lineBorrowedProperty()));
     Stream.of(shape, headline).forEach(it -> it.visibleProperty().bind(covered.not()));
     pill.setAccessibleRole(AccessibleRole.TEXT);
-    verdict.subscribe(
-        now -> {
-          selectPseudoClass(pill, VerdictText.Tone.values(), now.tone());
-          selectPseudoClass(shape, VerdictText.Shape.values(), now.shape());
-        });
+    verdict.subscribe(now -> {
+      selectPseudoClass(pill, VerdictText.Tone.values(), now.tone());
+      selectPseudoClass(shape, VerdictText.Shape.values(), now.shape());
+    });
   }
 
   private void bindWidth() {
@@ -330,10 +329,8 @@ public final class VerdictController {
             .verdict()
             .remedyProperty()
             .get()
-            .filter(
-                _ ->
-                    !viewModel.lessons().isPlaying()
-                        && !viewModel.verdict().comparedProperty().get());
+            .filter(_ ->
+                !viewModel.lessons().isPlaying() && !viewModel.verdict().comparedProperty().get());
     if (occupant == statusTopic() && remedy.isPresent()) {
       return new Caption.Run(
           TEXTS.phrase("remedy.gossip", GossipText.of(remedy.get().style())),

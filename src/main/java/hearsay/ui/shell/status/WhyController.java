@@ -63,11 +63,8 @@ public final class WhyController {
         .forEach(cause -> cause.subscribe(fit));
     judgement
         .whyProperty()
-        .addListener(
-            (property, before, now) ->
-                whyLines
-                    .getChildren()
-                    .setAll(now.lines().stream().map(WhyController::line).toList()));
+        .addListener((property, before, now) ->
+            whyLines.getChildren().setAll(now.lines().stream().map(WhyController::line).toList()));
     heal.setMnemonicParsing(false); // a name may contain an underscore
     var verdict = judgement.verdictProperty();
     LocalizedBindings.bind(

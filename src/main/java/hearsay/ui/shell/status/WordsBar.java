@@ -37,11 +37,10 @@ public final class WordsBar extends Region {
     presentation
         .property()
         .map(Presentation::words)
-        .subscribe(
-            words -> {
-              setVisible(words.isPresent());
-              words.ifPresent(this::show);
-            });
+        .subscribe(words -> {
+          setVisible(words.isPresent());
+          words.ifPresent(this::show);
+        });
   }
 
   private void show(Presentation.Words words) {

@@ -217,15 +217,14 @@ public final class StepStrip {
     }
     if (list.canJump()) {
       label.getStyleClass().add("clickable");
-      label.setOnMouseClicked(
-          click -> {
-            // A drag scrolls the list. So may a jump, which puts another chip under a double click.
-            if (MouseClicks.isPrimary(click)
-                && click.isStillSincePress()
-                && click.getClickCount() == 1) {
-              steps.goTo(chip);
-            }
-          });
+      label.setOnMouseClicked(click -> {
+        // A drag scrolls the list. So may a jump, which puts another chip under a double click.
+        if (MouseClicks.isPrimary(click)
+            && click.isStillSincePress()
+            && click.getClickCount() == 1) {
+          steps.goTo(chip);
+        }
+      });
     }
     return label;
   }

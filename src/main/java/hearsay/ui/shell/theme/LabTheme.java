@@ -35,12 +35,11 @@ public record LabTheme(Appearance appearance, Parent root) {
   public static void installBaseTheme(Appearance appearance) {
     appearance
         .darkProperty()
-        .subscribe(
-            isDark ->
-                Application.setUserAgentStylesheet(
-                    isDark
-                        ? new PrimerDark().getUserAgentStylesheet()
-                        : new PrimerLight().getUserAgentStylesheet()));
+        .subscribe(isDark ->
+            Application.setUserAgentStylesheet(
+                isDark
+                    ? new PrimerDark().getUserAgentStylesheet()
+                    : new PrimerLight().getUserAgentStylesheet()));
   }
 
   public static void apply(Scene scene, Appearance appearance) {

@@ -125,9 +125,8 @@ public record DiagramFrame(
 
   public boolean hasCrossedBox() {
     return arrows.stream()
-        .anyMatch(
-            arrow ->
-                boxes.values().stream().anyMatch(box -> arrow.course().lengthWithin(box, 0) > 0));
+        .anyMatch(arrow ->
+            boxes.values().stream().anyMatch(box -> arrow.course().lengthWithin(box, 0) > 0));
   }
 
   public boolean hasMessagesInFlight() {

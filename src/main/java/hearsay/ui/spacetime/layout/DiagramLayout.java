@@ -482,11 +482,10 @@ public final class DiagramLayout {
     }
     return index.idlePeriods(request.filter()).all().stream()
         .filter(gap -> x(gap.to()) > plot.left() && x(gap.from()) < plot.right())
-        .map(
-            gap ->
-                new Gap(
-                    new GapShape(clampToPlot(x(gap.from())), clampToPlot(x(gap.to()))),
-                    TimeFormat.span(gap.millis() * 1_000_000)))
+        .map(gap ->
+            new Gap(
+                new GapShape(clampToPlot(x(gap.from())), clampToPlot(x(gap.to()))),
+                TimeFormat.span(gap.millis() * 1_000_000)))
         .toList();
   }
 
@@ -518,13 +517,12 @@ public final class DiagramLayout {
         .filter(mark -> mark.position() >= index.begin() && mark.position() <= index.end())
         .filter(mark -> !repeatsEvent(mark))
         .sorted(Comparator.comparingLong(Bookmark::position))
-        .forEach(
-            mark -> {
-              var flag = flag(mark);
-              if (mark.position() <= request.position() || !byPlace.containsKey(flag.x())) {
-                byPlace.put(flag.x(), flag);
-              }
-            });
+        .forEach(mark -> {
+          var flag = flag(mark);
+          if (mark.position() <= request.position() || !byPlace.containsKey(flag.x())) {
+            byPlace.put(flag.x(), flag);
+          }
+        });
     return byPlace.values().stream().filter(flag -> isVisible(flag.x())).toList();
   }
 

@@ -61,11 +61,10 @@ final class LabelLayout {
   /// Returns the placed labels. Labels to the right of `dimFromX` are grey, except for time labels.
   List<DiagramLabel> placed(double dimFromX) {
     return placed.stream()
-        .map(
-            candidate ->
-                candidate.x() > dimFromX && candidate.y() < plot.bottom()
-                    ? candidate.muted()
-                    : candidate)
+        .map(candidate ->
+            candidate.x() > dimFromX && candidate.y() < plot.bottom()
+                ? candidate.muted()
+                : candidate)
         .toList();
   }
 

@@ -85,14 +85,13 @@ public final class CopyAudit {
     var copyName = Detail.of("rule.differs.copy");
     return Difference.between(own.text(), copy.text())
         .where(ownName, "", copyName, "")
-        .orElseGet(
-            () ->
-                Detail.of(
-                    "rule.differs",
-                    "value(state)",
-                    ownName,
-                    own.value().text(),
-                    copyName,
-                    copy.value().text()));
+        .orElseGet(() ->
+            Detail.of(
+                "rule.differs",
+                "value(state)",
+                ownName,
+                own.value().text(),
+                copyName,
+                copy.value().text()));
   }
 }

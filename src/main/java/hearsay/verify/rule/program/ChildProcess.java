@@ -74,12 +74,11 @@ final class ChildProcess implements AutoCloseable {
   synchronized void send(byte[] bytes) {
     if (!isClosed) {
       var _ =
-          writer.submit(
-              () -> {
-                process.getOutputStream().write(bytes);
-                process.getOutputStream().flush();
-                return bytes.length;
-              });
+          writer.submit(() -> {
+            process.getOutputStream().write(bytes);
+            process.getOutputStream().flush();
+            return bytes.length;
+          });
     }
   }
 

@@ -18,10 +18,9 @@ public record ChosenClass(String name, List<String> others) {
   static Optional<ChosenClass> in(Reply reply) {
     var others = Objects.requireNonNullElse(reply.texts("otherClasses"), List.<String>of());
     return Optional.ofNullable(reply.text("class"))
-        .map(
-            name ->
-                new ChosenClass(
-                    Printable.shortened(name), others.stream().map(Printable::shortened).toList()));
+        .map(name ->
+            new ChosenClass(
+                Printable.shortened(name), others.stream().map(Printable::shortened).toList()));
   }
 
   /// Returns the name of the rule's file, followed by this class if the file has other rules.

@@ -51,11 +51,10 @@ final class Requests {
     field(line, "packages", String.join(" ", project.packages()));
     project
         .helpers()
-        .forEach(
-            (name, file) -> {
-              field(line, "file:" + name, file.path().toString());
-              field(line, "name:" + name, file.name().text());
-            });
+        .forEach((name, file) -> {
+          field(line, "file:" + name, file.path().toString());
+          field(line, "name:" + name, file.name().text());
+        });
     return line.append("}\n").toString().getBytes(UTF_8);
   }
 

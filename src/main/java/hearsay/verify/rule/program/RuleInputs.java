@@ -26,11 +26,10 @@ public final class RuleInputs {
   public static Stream<String> namedBy(String command) {
     try {
       return CommandWords.split(command).stream()
-          .flatMap(
-              word ->
-                  Stream.concat(
-                      Stream.of(word, word.substring(word.indexOf('=') + 1)),
-                      SEPARATOR.splitAsStream(word)))
+          .flatMap(word ->
+              Stream.concat(
+                  Stream.of(word, word.substring(word.indexOf('=') + 1)),
+                  SEPARATOR.splitAsStream(word)))
           .distinct();
     } catch (RuleFault _) {
       return Stream.empty();

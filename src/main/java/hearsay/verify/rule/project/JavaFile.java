@@ -62,14 +62,13 @@ record JavaFile(
     return classes.stream()
         .flatMap(type -> name.around(type).stream())
         .min(Comparator.comparingInt(Label::length))
-        .orElseGet(
-            () -> {
-              var own =
-                  !publicClass.isEmpty() && stem.endsWith(publicClass)
-                      ? publicClass
-                      : LAST_WORD.matcher(stem).results().findFirst().orElseThrow().group();
-              return new Label(stem.substring(0, stem.length() - own.length()), own, "");
-            });
+        .orElseGet(() -> {
+          var own =
+              !publicClass.isEmpty() && stem.endsWith(publicClass)
+                  ? publicClass
+                  : LAST_WORD.matcher(stem).results().findFirst().orElseThrow().group();
+          return new Label(stem.substring(0, stem.length() - own.length()), own, "");
+        });
   }
 
   /// Whether other files may take a class from this one. The further classes in a rule's file are

@@ -169,12 +169,11 @@ final class Shard {
       messages = new Message[starts[nodes]];
       var next = starts.clone();
       for (var batch : batches) {
-        batch.forEach(
-            (sender, receiver, message) -> {
-              int place = next[receiver - first]++;
-              senders[place] = sender;
-              messages[place] = message;
-            });
+        batch.forEach((sender, receiver, message) -> {
+          int place = next[receiver - first]++;
+          senders[place] = sender;
+          messages[place] = message;
+        });
         batch.clear();
       }
     }

@@ -154,10 +154,9 @@ class DiscoveryClientTest {
     var heard = new RecordingListener();
     var script = "{\"ttlMillis\":90}";
     try (var server =
-        new ScriptedServer(
-            (request, out) ->
-                ScriptedServer.write(
-                    out, request.contains("/heartbeat") ? "404 Not Found" : "200 OK", script))) {
+        new ScriptedServer((request, out) ->
+            ScriptedServer.write(
+                out, request.contains("/heartbeat") ? "404 Not Found" : "200 OK", script))) {
       client(server.url(), 1, heard);
 
       patiently().until(() -> heard.details(RequestType.REGISTER).size() >= 2);
@@ -234,10 +233,9 @@ class DiscoveryClientTest {
 
       // A busy machine may reach the time limit before the size limit. The client then asks again.
       patiently()
-          .untilAsserted(
-              () ->
-                  assertThat(heard.details(RequestType.PEERS))
-                      .anyMatch(said -> said.startsWith("failed: invalid response")));
+          .untilAsserted(() ->
+              assertThat(heard.details(RequestType.PEERS))
+                  .anyMatch(said -> said.startsWith("failed: invalid response")));
 
       assertThat(heard.details(RequestType.PEERS)).allMatch(said -> said.startsWith("failed: "));
     }
@@ -263,16 +261,15 @@ class DiscoveryClientTest {
     var head = "HTTP/1.1 %s\r\nConnection: close\r\nETag: \"7\"\r\n";
     var asked = new AtomicInteger();
     try (var server =
-        new ScriptedServer(
-            (request, out) -> {
-              if (!request.contains("/peers")) {
-                ScriptedServer.write(out, "200 OK", "{\"ttlMillis\":90}");
-              } else if (asked.getAndIncrement() == 0) {
-                out.write((head.formatted("200 OK") + "Content-Length: 2\r\n\r\n[]").getBytes());
-              } else {
-                out.write((head.formatted("304 Not Modified") + "\r\n").getBytes());
-              }
-            })) {
+        new ScriptedServer((request, out) -> {
+          if (!request.contains("/peers")) {
+            ScriptedServer.write(out, "200 OK", "{\"ttlMillis\":90}");
+          } else if (asked.getAndIncrement() == 0) {
+            out.write((head.formatted("200 OK") + "Content-Length: 2\r\n\r\n[]").getBytes());
+          } else {
+            out.write((head.formatted("304 Not Modified") + "\r\n").getBytes());
+          }
+        })) {
       client(server.url(), 1, heard);
 
       patiently().until(() -> heard.details(RequestType.PEERS).size() >= 3);
@@ -284,12 +281,11 @@ class DiscoveryClientTest {
   }
 
   private static ScriptedServer lister(String list, int ttlMillis) throws IOException {
-    return new ScriptedServer(
-        (request, out) ->
-            ScriptedServer.write(
-                out,
-                "200 OK",
-                request.contains("/peers") ? list : "{\"ttlMillis\":" + ttlMillis + "}"));
+    return new ScriptedServer((request, out) ->
+        ScriptedServer.write(
+            out,
+            "200 OK",
+            request.contains("/peers") ? list : "{\"ttlMillis\":" + ttlMillis + "}"));
   }
 
   @ParameterizedTest

@@ -24,14 +24,13 @@ class DiscoveryFarewellTest {
 
   /// Hears a registration and never answers it.
   private ScriptedServer unanswering(ScriptedServer.Script goodbye) throws IOException {
-    return new ScriptedServer(
-        (request, out) -> {
-          if (request.contains("/register")) {
-            registration.complete(request);
-            new CountDownLatch(1).await();
-          }
-          goodbye.answer(request, out);
-        });
+    return new ScriptedServer((request, out) -> {
+      if (request.contains("/register")) {
+        registration.complete(request);
+        new CountDownLatch(1).await();
+      }
+      goodbye.answer(request, out);
+    });
   }
 
   private static ConditionFactory patiently() {
@@ -82,11 +81,10 @@ class DiscoveryFarewellTest {
   void aGoodbyeWhoseConnectionBreaksIsSaidOnceMore() throws Exception {
     var goodbyes = new AtomicInteger();
     try (var server =
-        unanswering(
-            (_, out) -> {
-              goodbyes.incrementAndGet();
-              out.close();
-            })) {
+        unanswering((_, out) -> {
+          goodbyes.incrementAndGet();
+          out.close();
+        })) {
       var client = start(server.url(), new RecordingListener());
       registration.get(60, TimeUnit.SECONDS);
 
@@ -119,11 +117,10 @@ class DiscoveryFarewellTest {
     var never = new CountDownLatch(1);
     var asked = new CountDownLatch(1);
     try (var server =
-        new ScriptedServer(
-            (request, out) -> {
-              asked.countDown();
-              never.await();
-            })) {
+        new ScriptedServer((request, out) -> {
+          asked.countDown();
+          never.await();
+        })) {
       var client = start(server.url(), new RecordingListener());
       asked.await();
 

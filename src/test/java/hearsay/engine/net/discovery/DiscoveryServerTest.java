@@ -339,18 +339,17 @@ class DiscoveryServerTest {
     for (var i = 0; i < count; i++) {
       var number = i;
       places.acquireUninterruptibly();
-      tasks.execute(
-          () -> {
-            try {
-              if (request.send(number).status() == 200) {
-                served.release();
-              }
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            } finally {
-              places.release();
-            }
-          });
+      tasks.execute(() -> {
+        try {
+          if (request.send(number).status() == 200) {
+            served.release();
+          }
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        } finally {
+          places.release();
+        }
+      });
     }
     await().atMost(Duration.ofSeconds(60)).until(() -> served.availablePermits() == count);
     return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);

@@ -95,12 +95,11 @@ class HttpCallerTest {
   void bodyThatDripsForEverIsGivenUp() throws Exception {
     var never = new CountDownLatch(1);
     try (var server =
-        new ScriptedServer(
-            (request, out) -> {
-              out.write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n[".getBytes());
-              out.flush();
-              never.await();
-            })) {
+        new ScriptedServer((request, out) -> {
+          out.write("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\n[".getBytes());
+          out.flush();
+          never.await();
+        })) {
       var call = Call.get(server.url()).withTimeout(Duration.ofMillis(200));
 
       assertThat(failure(call)).contains("within 200 ms");
@@ -117,13 +116,12 @@ class HttpCallerTest {
   @Test
   void endlessBodyIsAFailure() throws Exception {
     try (var server =
-        new ScriptedServer(
-            (request, out) -> {
-              out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes());
-              while (true) {
-                out.write(new byte[10_000]);
-              }
-            })) {
+        new ScriptedServer((request, out) -> {
+          out.write("HTTP/1.1 200 OK\r\n\r\n".getBytes());
+          while (true) {
+            out.write(new byte[10_000]);
+          }
+        })) {
       assertThat(failure(Call.get(server.url()).withMaxResponseBytes(100_000))).contains("100000");
     }
   }

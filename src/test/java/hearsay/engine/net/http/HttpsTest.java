@@ -104,12 +104,11 @@ class HttpsTest {
     TestAuthority.replace(called, next.files("b"));
 
     await()
-        .untilAsserted(
-            () -> {
-              var fresh = new HttpCaller(tasks, next.identity("c"));
-              assertThat(status(fresh.send(call(url.resolve("/hello"))))).isEqualTo(200);
-              assertThat(status(caller.send(call(url.resolve("/hello"))))).isEqualTo(200);
-            });
+        .untilAsserted(() -> {
+          var fresh = new HttpCaller(tasks, next.identity("c"));
+          assertThat(status(fresh.send(call(url.resolve("/hello"))))).isEqualTo(200);
+          assertThat(status(caller.send(call(url.resolve("/hello"))))).isEqualTo(200);
+        });
   }
 
   @Test

@@ -66,11 +66,10 @@ class ErrorsTest {
       node.send(peer.address(), message(2));
 
       eventually(() -> assertThat(recorder.delivered()).containsExactly(message(2)));
-      eventually(
-          () ->
-              assertThat(recorder.all(DialFailed.class))
-                  .extracting(DialFailed::to)
-                  .containsExactlyInAnyOrderElementsOf(aliases));
+      eventually(() ->
+          assertThat(recorder.all(DialFailed.class))
+              .extracting(DialFailed::to)
+              .containsExactlyInAnyOrderElementsOf(aliases));
     }
   }
 

@@ -84,12 +84,11 @@ class FrameQueueTest {
     queue.add(page, true);
     assertThat(queue.poll()).isSameAs(page);
 
-    queues.forEach(
-        other -> {
-          while (!other.isEmpty()) {
-            other.poll();
-          }
-        });
+    queues.forEach(other -> {
+      while (!other.isEmpty()) {
+        other.poll();
+      }
+    });
     assertThat(waiting.sum()).isZero();
   }
 }

@@ -91,13 +91,12 @@ class HostileBytesTest {
 
     assertClosed(socket);
 
-    eventually(
-        () ->
-            assertThat(recorder.all(Rejected.class))
-                .singleElement()
-                .matches(event -> event.remote().equals("127.0.0.1:" + socket.getLocalPort()))
-                .matches(event -> !event.rule().isEmpty() && !event.text().isEmpty())
-                .matches(event -> event.count() == 1));
+    eventually(() ->
+        assertThat(recorder.all(Rejected.class))
+            .singleElement()
+            .matches(event -> event.remote().equals("127.0.0.1:" + socket.getLocalPort()))
+            .matches(event -> !event.rule().isEmpty() && !event.text().isEmpty())
+            .matches(event -> event.count() == 1));
     assertThatTheyTalk();
   }
 
@@ -143,10 +142,9 @@ class HostileBytesTest {
     assertClosed(socket);
 
     assertThat(recorder.delivered()).doesNotContain(message(77));
-    eventually(
-        () ->
-            assertThat(recorder.all(Rejected.class))
-                .anyMatch(event -> event.rule().equals("INCOMPLETE")));
+    eventually(() ->
+        assertThat(recorder.all(Rejected.class))
+            .anyMatch(event -> event.rule().equals("INCOMPLETE")));
     assertThatTheyTalk();
   }
 
@@ -172,10 +170,9 @@ class HostileBytesTest {
       most = Math.max(most, node.partialFrameBytes());
     }
 
-    eventually(
-        () ->
-            assertThat(recorder.all(Rejected.class))
-                .anyMatch(event -> event.rule().equals("INCOMPLETE")));
+    eventually(() ->
+        assertThat(recorder.all(Rejected.class))
+            .anyMatch(event -> event.rule().equals("INCOMPLETE")));
     assertThat(most).isBetween(1, PartialFrameBudget.MAX_BYTES + 2 * Codec.MAX_BODY_BYTES);
     assertThatTheyTalk();
     eventually(() -> assertThat(node.partialFrameBytes()).isZero());
@@ -219,10 +216,9 @@ class HostileBytesTest {
     for (var i = 0; i < TcpListener.MAX_INCOMING; i++) {
       stranger(Codec.encode(new Frame(new PeerAddress("127.0.0.1", 1 + i), message(i))));
     }
-    eventually(
-        () ->
-            assertThat(recorder.count(Recorder.Accepted.class))
-                .isGreaterThanOrEqualTo(TcpListener.MAX_INCOMING));
+    eventually(() ->
+        assertThat(recorder.count(Recorder.Accepted.class))
+            .isGreaterThanOrEqualTo(TcpListener.MAX_INCOMING));
 
     var newcomer = TcpTransport.listen("127.0.0.1", 0, TransportObserver.NONE);
     newcomer.start(recorder.node());

@@ -76,14 +76,13 @@ final class MemoryConnection {
 
   void closeIncoming(Detail reason, boolean isReset) {
     if (to.incoming.remove(this)) {
-      network.transmit(
-          () -> {
-            to.observer.incomingEnded(number, knownSender(), framesRead, reason);
-            if (framesRead > 0) {
-              to.receiver().sendingEnded(from.address());
-            }
-            from.link(to.address()).onClosedByPeer(this, seenByPeer(isReset));
-          });
+      network.transmit(() -> {
+        to.observer.incomingEnded(number, knownSender(), framesRead, reason);
+        if (framesRead > 0) {
+          to.receiver().sendingEnded(from.address());
+        }
+        from.link(to.address()).onClosedByPeer(this, seenByPeer(isReset));
+      });
     }
   }
 

@@ -56,10 +56,8 @@ class OutgoingLinksTest {
       links.send(name, message(1));
       links.send(spelling, message(2));
 
-      eventually(
-          () ->
-              assertThat(links.openConnections(name) + links.openConnections(spelling))
-                  .isEqualTo(2));
+      eventually(() ->
+          assertThat(links.openConnections(name) + links.openConnections(spelling)).isEqualTo(2));
       assertThat(recorder.all(SameAs.class)).isEmpty();
     }
   }
@@ -72,9 +70,8 @@ class OutgoingLinksTest {
       var alias = new PeerAddress("localhost", peer.getLocalPort());
       links.send(alias, message(1));
       links.send(name, message(1));
-      eventually(
-          () ->
-              assertThat(links.openConnections(name) + links.openConnections(alias)).isEqualTo(2));
+      eventually(() ->
+          assertThat(links.openConnections(name) + links.openConnections(alias)).isEqualTo(2));
 
       for (var i = 0; i < 100; i++) {
         links.onReceivedFrom(name);

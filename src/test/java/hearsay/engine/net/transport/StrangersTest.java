@@ -58,13 +58,12 @@ class StrangersTest {
 
       one.send(other.address(), message(1));
 
-      eventually(
-          () -> {
-            assertThat(recorder.all(Rejected.class)).anyMatch(event -> isAbout(event.text(), pair));
-            assertThat(recorder.all(Unreachable.class))
-                .anyMatch(
-                    event -> event.peer().equals(other.address()) && isAbout(event.reason(), pair));
-          });
+      eventually(() -> {
+        assertThat(recorder.all(Rejected.class)).anyMatch(event -> isAbout(event.text(), pair));
+        assertThat(recorder.all(Unreachable.class))
+            .anyMatch(
+                event -> event.peer().equals(other.address()) && isAbout(event.reason(), pair));
+      });
       assertThat(recorder.delivered()).isEmpty();
     }
   }
@@ -79,13 +78,12 @@ class StrangersTest {
     var one = node("red");
     var other = node("blue");
 
-    eventually(
-        () -> {
-          for (var i = 0; i < 4; i++) {
-            one.send(other.address(), largeMessage(i));
-          }
-          assertThat(recorder.all(Unreachable.class)).isNotEmpty();
-        });
+    eventually(() -> {
+      for (var i = 0; i < 4; i++) {
+        one.send(other.address(), largeMessage(i));
+      }
+      assertThat(recorder.all(Unreachable.class)).isNotEmpty();
+    });
     one.send(other.address(), largeMessage(4));
 
     assertThat(recorder.count(Dialled.class)).isOne();
@@ -133,11 +131,10 @@ class StrangersTest {
     eventually(() -> assertThat(recorder.count(Delivered.class)).isEqualTo(2));
     node.send(peer.address(), message(3));
 
-    eventually(
-        () ->
-            assertThat(recorder.all(SameAs.class))
-                .isNotEmpty()
-                .containsOnly(new SameAs(alias, peer.address())));
+    eventually(() ->
+        assertThat(recorder.all(SameAs.class))
+            .isNotEmpty()
+            .containsOnly(new SameAs(alias, peer.address())));
   }
 
   @Test
@@ -147,10 +144,8 @@ class StrangersTest {
 
     node.send(alias, message(1));
 
-    eventually(
-        () ->
-            assertThat(recorder.all(SameAs.class))
-                .containsExactly(new SameAs(alias, node.address())));
+    eventually(() ->
+        assertThat(recorder.all(SameAs.class)).containsExactly(new SameAs(alias, node.address())));
     assertThat(recorder.delivered()).isEmpty();
   }
 
@@ -218,11 +213,10 @@ class StrangersTest {
 
     node.configured(List.of(peer.address()));
 
-    eventually(
-        () -> {
-          node.send(peer.address(), message(3));
-          assertThat(recorder.delivered()).contains(message(3));
-        });
+    eventually(() -> {
+      node.send(peer.address(), message(3));
+      assertThat(recorder.delivered()).contains(message(3));
+    });
     assertThat(recorder.count(DialFailed.class))
         .isLessThanOrEqualTo(2 * OutgoingLinks.MAX_UNCONFIGURED_DIALS);
   }

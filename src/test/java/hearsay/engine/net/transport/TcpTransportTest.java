@@ -92,10 +92,9 @@ class TcpTransportTest extends TransportContract {
 
     node.send(nowhere, message(1));
 
-    eventually(
-        () ->
-            assertThat(recorder.all(Unsent.class))
-                .containsExactly(new Unsent(nowhere, message(1), LossReason.UNREACHABLE)));
+    eventually(() ->
+        assertThat(recorder.all(Unsent.class))
+            .containsExactly(new Unsent(nowhere, message(1), LossReason.UNREACHABLE)));
   }
 
   @Test
@@ -125,11 +124,10 @@ class TcpTransportTest extends TransportContract {
         assertThat(socket.getInputStream().readNBytes(frame.length)).isEqualTo(frame);
 
         socket.getOutputStream().write(0);
-        eventually(
-            () -> {
-              node.send(address(peer), message(1));
-              assertThat(recorder.all(Sent.class).getLast().bytes()).isLessThan(frame.length);
-            });
+        eventually(() -> {
+          node.send(address(peer), message(1));
+          assertThat(recorder.all(Sent.class).getLast().bytes()).isLessThan(frame.length);
+        });
 
         int length = socket.getInputStream().read();
         while (length > 0) {
@@ -154,9 +152,8 @@ class TcpTransportTest extends TransportContract {
       assertThat(socket.getInputStream().read()).isZero();
       socket.getOutputStream().write(Codec.withoutAddress(frame));
 
-      eventually(
-          () ->
-              assertThat(recorder.delivered()).containsExactly(message(5), message(5), message(5)));
+      eventually(() ->
+          assertThat(recorder.delivered()).containsExactly(message(5), message(5), message(5)));
     }
   }
 
@@ -241,10 +238,9 @@ class TcpTransportTest extends TransportContract {
       node.block(address(severed), OUTGOING);
       dead.accept().close();
 
-      eventually(
-          () ->
-              assertThat(recorder.all(ConnectionLost.class))
-                  .containsExactly(new ConnectionLost(address(dead))));
+      eventually(() ->
+          assertThat(recorder.all(ConnectionLost.class))
+              .containsExactly(new ConnectionLost(address(dead))));
     }
   }
 
@@ -317,18 +313,16 @@ class TcpTransportTest extends TransportContract {
               .toList();
       assertThat(unsent).isNotEmpty().doesNotContain(largeMessage(FrameQueue.MAX_FRAMES + 100));
 
-      eventually(
-          () ->
-              assertThat(recorder.all(OutgoingEnded.class))
-                  .anyMatch(event -> event.reason().equals("peer takes no bytes")));
-      eventually(
-          () ->
-              assertThat(
-                      recorder.all(Unsent.class).size()
-                          + recorder.all(Sent.class).stream()
-                              .filter(event -> event.to().equals(address(peer)))
-                              .count())
-                  .isEqualTo(FrameQueue.MAX_FRAMES + 100));
+      eventually(() ->
+          assertThat(recorder.all(OutgoingEnded.class))
+              .anyMatch(event -> event.reason().equals("peer takes no bytes")));
+      eventually(() ->
+          assertThat(
+                  recorder.all(Unsent.class).size()
+                      + recorder.all(Sent.class).stream()
+                          .filter(event -> event.to().equals(address(peer)))
+                          .count())
+              .isEqualTo(FrameQueue.MAX_FRAMES + 100));
     }
   }
 
@@ -363,11 +357,10 @@ class TcpTransportTest extends TransportContract {
                 SendQueueBudget.MAX_BYTES + OutgoingLinks.MAX_OPEN * (long) Codec.MAX_BODY_BYTES);
       }
 
-      eventually(
-          () -> {
-            node.send(other.address(), message(1));
-            assertThat(recorder.delivered()).contains(message(1));
-          });
+      eventually(() -> {
+        node.send(other.address(), message(1));
+        assertThat(recorder.delivered()).contains(message(1));
+      });
     } finally {
       for (var peer : deaf) {
         peer.close();

@@ -163,14 +163,13 @@ public abstract class TransportContract {
 
     one.send(gone.address(), message(1));
 
-    eventually(
-        () -> {
-          assertThat(recorder.all(Unsent.class))
-              .containsExactly(new Unsent(gone.address(), message(1), LossReason.UNREACHABLE));
-          assertThat(recorder.all(Unreachable.class))
-              .singleElement()
-              .matches(event -> event.peer().equals(gone.address()));
-        });
+    eventually(() -> {
+      assertThat(recorder.all(Unsent.class))
+          .containsExactly(new Unsent(gone.address(), message(1), LossReason.UNREACHABLE));
+      assertThat(recorder.all(Unreachable.class))
+          .singleElement()
+          .matches(event -> event.peer().equals(gone.address()));
+    });
     assertThat(recorder.all(DialFailed.class)).hasSize(1);
   }
 
@@ -183,10 +182,8 @@ public abstract class TransportContract {
     messages(1, 500).forEach(message -> one.send(gone.address(), message));
 
     eventually(() -> assertThat(recorder.all(Unsent.class)).hasSize(500));
-    eventually(
-        () ->
-            assertThat(recorder.count(Unreachable.class))
-                .isEqualTo(recorder.count(DialFailed.class)));
+    eventually(() ->
+        assertThat(recorder.count(Unreachable.class)).isEqualTo(recorder.count(DialFailed.class)));
     assertThat(recorder.count(DialFailed.class)).isLessThan(50);
   }
 
@@ -216,11 +213,10 @@ public abstract class TransportContract {
 
     node(other.address().port(), recorder);
 
-    eventually(
-        () -> {
-          one.send(other.address(), message(2));
-          assertThat(recorder.all(Opened.class)).containsExactly(new Opened(other.address()));
-        });
+    eventually(() -> {
+      one.send(other.address(), message(2));
+      assertThat(recorder.all(Opened.class)).containsExactly(new Opened(other.address()));
+    });
   }
 
   @Test
@@ -230,11 +226,10 @@ public abstract class TransportContract {
     other.close();
     for (var round = 1; round <= 5; round++) {
       var failures = round;
-      eventually(
-          () -> {
-            one.send(other.address(), message(1));
-            assertThat(recorder.count(DialFailed.class)).isGreaterThanOrEqualTo(failures);
-          });
+      eventually(() -> {
+        one.send(other.address(), message(1));
+        assertThat(recorder.count(DialFailed.class)).isGreaterThanOrEqualTo(failures);
+      });
     }
     var again = node(other.address().port(), recorder);
     var heardBefore = recorder.count(Delivered.class);
@@ -384,15 +379,14 @@ public abstract class TransportContract {
     nodes.forEach(Transport::close);
 
     var total = asked;
-    eventually(
-        () -> {
-          assertThat(recorder.count(Sent.class) + recorder.count(Unsent.class))
-              .as("seed %d: every frame is written or reported unsent", seed)
-              .isEqualTo(total);
-          assertThat(recorder.settlements().values())
-              .as("seed %d: every written frame is settled once", seed)
-              .containsOnly(1);
-        });
+    eventually(() -> {
+      assertThat(recorder.count(Sent.class) + recorder.count(Unsent.class))
+          .as("seed %d: every frame is written or reported unsent", seed)
+          .isEqualTo(total);
+      assertThat(recorder.settlements().values())
+          .as("seed %d: every written frame is settled once", seed)
+          .containsOnly(1);
+    });
     var received = recorder.all(Received.class).stream().map(Received::id).toList();
     assertThat(recorder.all(Delivered.class).stream().map(Delivered::id))
         .as("seed %d: what is read is delivered, once", seed)

@@ -60,9 +60,8 @@ class LessonTitlesTest {
     var titles =
         library.ids().stream()
             .map(id -> library.find(id, 1).orElseThrow().lesson().orElseThrow().title())
-            .flatMap(
-                title ->
-                    title.byLanguage().values().stream().map(LessonLibrary::folded).distinct());
+            .flatMap(title ->
+                title.byLanguage().values().stream().map(LessonLibrary::folded).distinct());
 
     assertThat(titles).hasSizeGreaterThan(library.ids().size()).doesNotHaveDuplicates();
   }

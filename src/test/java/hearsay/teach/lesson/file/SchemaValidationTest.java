@@ -68,11 +68,10 @@ class SchemaValidationTest {
       case "type" ->
           (rule.isArray() ? rule.valueStream() : Stream.of(rule))
               .map(JsonNode::asString)
-              .anyMatch(
-                  type ->
-                      type.equals("integer")
-                          ? value.isIntegralNumber()
-                          : type.equalsIgnoreCase(value.getNodeType().name()));
+              .anyMatch(type ->
+                  type.equals("integer")
+                      ? value.isIntegralNumber()
+                      : type.equalsIgnoreCase(value.getNodeType().name()));
       case "pattern" ->
           !value.isString() || Pattern.compile(rule.asString()).matcher(value.asString()).find();
       case "minimum" -> !value.isNumber() || value.asDouble() >= rule.asDouble();

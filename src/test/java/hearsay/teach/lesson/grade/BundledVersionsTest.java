@@ -130,9 +130,8 @@ class BundledVersionsTest {
 
   private static List<String> choices(Lesson lesson) {
     return lesson.pages().stream()
-        .flatMap(
-            page ->
-                page.task() instanceof Task.Question it ? it.options().stream() : Stream.empty())
+        .flatMap(page ->
+            page.task() instanceof Task.Question it ? it.options().stream() : Stream.empty())
         .map(option -> option.text().in(LocalizedText.ENGLISH))
         .toList();
   }
@@ -172,20 +171,18 @@ class BundledVersionsTest {
     var grades = grade(lesson.id());
 
     assertThat(grades).containsOnlyKeys(truth.keySet());
-    grades.forEach(
-        (student, marks) -> {
-          var expected = truth.get(student);
-          if (student.startsWith("saved")) {
-            assertThat(marks).as("%s; is %s kept in %s?", student, file, KEPT).isEqualTo(expected);
-          } else {
-            assertThat(marks).as(student).containsKeys(expected.keySet().toArray(String[]::new));
-            marks.forEach(
-                (page, mark) ->
-                    assertThat(mark)
-                        .as("%s, %s; is %s kept in %s?", student, page, file, KEPT)
-                        .isIn(expected.get(page), Status.CHECK_BY_HAND));
-          }
-        });
+    grades.forEach((student, marks) -> {
+      var expected = truth.get(student);
+      if (student.startsWith("saved")) {
+        assertThat(marks).as("%s; is %s kept in %s?", student, file, KEPT).isEqualTo(expected);
+      } else {
+        assertThat(marks).as(student).containsKeys(expected.keySet().toArray(String[]::new));
+        marks.forEach((page, mark) ->
+            assertThat(mark)
+                .as("%s, %s; is %s kept in %s?", student, page, file, KEPT)
+                .isIn(expected.get(page), Status.CHECK_BY_HAND));
+      }
+    });
   }
 
   @ParameterizedTest
@@ -236,9 +233,8 @@ class BundledVersionsTest {
   private static String wrongAnswer(Lesson lesson, int page, AnswerKey key, String preferred) {
     var parser = TypedAnswer.to(question(lesson, page), key);
     return Stream.of(preferred, "A", "B", "n1", "n2", "n1-n2", "n2-n3", "milk", "eggs", "41")
-        .flatMap(
-            text ->
-                Stream.of(text, "(41" + ", 0".repeat(Math.max(0, parser.vectorSize() - 1)) + ")"))
+        .flatMap(text ->
+            Stream.of(text, "(41" + ", 0".repeat(Math.max(0, parser.vectorSize() - 1)) + ")"))
         .filter(text -> parser.parse(text).filter(it -> !key.accepts(it)).isPresent())
         .findFirst()
         .orElseThrow();
@@ -256,15 +252,14 @@ class BundledVersionsTest {
       throws IOException {
     var text = new StringBuilder("Student: " + student + "\nSeed: " + SEED + "\n");
     var marks = new TreeMap<String, Status>();
-    keys.forEach(
-        (page, key) -> {
-          var answer =
-              wrong.contains(page)
-                  ? wrongAnswer(lesson, page, key, decoys.getOrDefault(page, ""))
-                  : shown(lesson, page, key.right());
-          text.append(page + ": " + answer + "\n");
-          marks.put("page " + page, wrong.contains(page) ? Status.WRONG : Status.MET);
-        });
+    keys.forEach((page, key) -> {
+      var answer =
+          wrong.contains(page)
+              ? wrongAnswer(lesson, page, key, decoys.getOrDefault(page, ""))
+              : shown(lesson, page, key.right());
+      text.append(page + ": " + answer + "\n");
+      marks.put("page " + page, wrong.contains(page) ? Status.WRONG : Status.MET);
+    });
     Files.writeString(folder.resolve(student + ".txt"), text);
     return marks;
   }

@@ -44,11 +44,10 @@ class ProgressTableTest {
 
   private static List<String> brief(ProgressTable table) {
     return table.rows().stream()
-        .map(
-            row ->
-                row.subList(1, row.size() - 1).stream()
-                    .map(LETTERS::get)
-                    .collect(joining("", row.getFirst() + "=", "")))
+        .map(row ->
+            row.subList(1, row.size() - 1).stream()
+                .map(LETTERS::get)
+                .collect(joining("", row.getFirst() + "=", "")))
         .toList();
   }
 

@@ -163,9 +163,8 @@ class VectorAnswerTest {
   private static List<String> marks(AnswersFile answers, long seed) throws IOException {
     var lesson = ReleasedLessons.of("vector-clocks", seed);
     return answers.mark(lesson, LessonRun.play(lesson, seed)).stream()
-        .map(
-            mark ->
-                mark.isMet() ? "met" : mark.status() == Grade.Status.WRONG ? "wrong" : "unclear")
+        .map(mark ->
+            mark.isMet() ? "met" : mark.status() == Grade.Status.WRONG ? "wrong" : "unclear")
         .toList();
   }
 }

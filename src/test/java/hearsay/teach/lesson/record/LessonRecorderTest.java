@@ -49,13 +49,12 @@ class LessonRecorderTest {
 
   private static List<List<String>> solutions(Lesson lesson) {
     return lesson.pages().stream()
-        .map(
-            page ->
-                switch (page.task()) {
-                  case Task.Turn turn -> turn.solution();
-                  case Task.Question question -> question.reveal().commands();
-                  case Task.Read _ -> page.entryCommands();
-                })
+        .map(page ->
+            switch (page.task()) {
+              case Task.Turn turn -> turn.solution();
+              case Task.Question question -> question.reveal().commands();
+              case Task.Read _ -> page.entryCommands();
+            })
         .map(commands -> commands.stream().map(Command::toString).toList())
         .toList();
   }

@@ -27,11 +27,10 @@ class RecordedManualRunTest {
     var end = journal.latest();
     return Stream.concat(
             end.running().stream()
-                .map(
-                    node ->
-                        node.state() instanceof CartState cart
-                            ? new Value.Cart(cart.items()).text()
-                            : node.shownValue().toString()),
+                .map(node ->
+                    node.state() instanceof CartState cart
+                        ? new Value.Cart(cart.items()).text()
+                        : node.shownValue().toString()),
             end.waiting().stream().map(it -> it.name() + it.link()).sorted())
         .toList();
   }

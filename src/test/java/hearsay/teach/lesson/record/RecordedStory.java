@@ -62,13 +62,12 @@ final class RecordedStory implements AutoCloseable {
   Session session(long pauseMillis) {
     var entries =
         cluster.journal().read(0, Integer.MAX_VALUE).stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.atNanos(),
-                        pauseMillis * bookmarksUntil(entry.position()),
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(),
+                    entry.atNanos(),
+                    pauseMillis * bookmarksUntil(entry.position()),
+                    entry.event()))
             .toList();
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
     return new Session(journal, List.of(), Map.of(), 0);

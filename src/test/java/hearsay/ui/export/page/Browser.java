@@ -267,11 +267,8 @@ final class Browser implements AutoCloseable {
   public void close() {
     chromium.close();
     assertThat(chromium.events())
-        .filteredOn(
-            it ->
-                it.path("method")
-                    .asString()
-                    .matches(".*(exceptionThrown|consoleAPICalled|entryAdded)"))
+        .filteredOn(it ->
+            it.path("method").asString().matches(".*(exceptionThrown|consoleAPICalled|entryAdded)"))
         .isEmpty();
   }
 }

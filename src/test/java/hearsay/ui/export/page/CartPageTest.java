@@ -84,13 +84,12 @@ class CartPageTest {
     return Journal.recorded(
         ClusterSnapshot.EMPTY,
         entries.stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.position() * STEP_MILLIS * 1_000_000,
-                        1_000 + entry.position() * STEP_MILLIS,
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(),
+                    entry.position() * STEP_MILLIS * 1_000_000,
+                    1_000 + entry.position() * STEP_MILLIS,
+                    entry.event()))
             .toList());
   }
 }

@@ -150,11 +150,10 @@ class LecturePageTest {
             .isTrue();
         host.scheduler().sleep(READING_TIME);
         long settled = model.timeline().liveRun().journal().end();
-        lab.until(
-            () -> {
-              lab.sleep(READING_TIME.toNanos());
-              return lab.now().position() >= settled;
-            });
+        lab.until(() -> {
+          lab.sleep(READING_TIME.toNanos());
+          return lab.now().position() >= settled;
+        });
         shown.add(shown(model));
 
         model.steps().next();
@@ -178,13 +177,10 @@ class LecturePageTest {
         words,
         words.isEmpty() ? status(model) : List.of(),
         nodes.stream()
-            .map(
-                it ->
-                    shades.containsKey(it)
-                        ? "r" + shades.get(it).round()
-                        : now.node(it).orElseThrow().isDown()
-                            ? ""
-                            : value(now.node(it).orElseThrow()))
+            .map(it ->
+                shades.containsKey(it)
+                    ? "r" + shades.get(it).round()
+                    : now.node(it).orElseThrow().isDown() ? "" : value(now.node(it).orElseThrow()))
             .toList(),
         nodes.stream().filter(it -> lag.onSideOf(it).isBehind(it)).map(now.names()::name).toList(),
         now.waiting().size(),

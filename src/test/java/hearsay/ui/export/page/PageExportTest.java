@@ -169,13 +169,12 @@ class PageExportTest {
     story.happens(new JournalEvent.Resumed()).deliver(frame);
     var entries =
         story.entries().stream()
-            .map(
-                it ->
-                    new JournalEntry(
-                        it.position(),
-                        ended(it) == null ? 0 : 1_000_000,
-                        it.position() * 1_000,
-                        it.event()))
+            .map(it ->
+                new JournalEntry(
+                    it.position(),
+                    ended(it) == null ? 0 : 1_000_000,
+                    it.position() * 1_000,
+                    it.event()))
             .toList();
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
     var page = page(new Session(journal, List.of(), Map.of(), 0), "pause");
@@ -240,13 +239,12 @@ class PageExportTest {
   private static Session session(int events) {
     var entries =
         RandomStory.of(Rule.PN, 1, events).entries().stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.position() * SLOW_MILLIS * 1_000_000,
-                        1_000 + entry.position() * SLOW_MILLIS,
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(),
+                    entry.position() * SLOW_MILLIS * 1_000_000,
+                    1_000 + entry.position() * SLOW_MILLIS,
+                    entry.event()))
             .toList();
     var bookmarks =
         LongStream.iterate(10, at -> at < entries.size(), at -> at + 20)

@@ -65,11 +65,10 @@ class PartitionPictureTest {
     var opacity = (tint >>> 24) / 255.0;
     var background = Palette.of(false).background();
     return Stream.of(0, 8, 16)
-        .allMatch(
-            shift -> {
-              var blended =
-                  opacity * (tint >> shift & 255) + (1 - opacity) * (background >> shift & 255);
-              return Math.abs((pixel >> shift & 255) - blended) < 6;
-            });
+        .allMatch(shift -> {
+          var blended =
+              opacity * (tint >> shift & 255) + (1 - opacity) * (background >> shift & 255);
+          return Math.abs((pixel >> shift & 255) - blended) < 6;
+        });
   }
 }

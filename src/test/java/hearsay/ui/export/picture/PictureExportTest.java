@@ -248,12 +248,11 @@ class PictureExportTest {
         .anyMatch(text -> text.matches(".*" + PICTURE.pattern("moment", ANY, end, ANY)));
     assertThat(words)
         .as("legend")
-        .anyMatch(
-            text ->
-                text.endsWith(
-                    view == View.GRAPH
-                        ? Texts.of(Legend.class, "symbols").get("legend.old")
-                        : SPACETIME.text("legend.lost")));
+        .anyMatch(text ->
+            text.endsWith(
+                view == View.GRAPH
+                    ? Texts.of(Legend.class, "symbols").get("legend.old")
+                    : SPACETIME.text("legend.lost")));
     assertThat(document.getDocumentElement().getTextContent())
         .containsOnlyOnce(
             view == View.GRAPH
@@ -331,10 +330,9 @@ class PictureExportTest {
     var file = directory.resolve("missing").resolve("graph.svg");
 
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                PictureExport.write(
-                    session, Format.SVG, View.GRAPH, options(300, 200), file, any -> {}))
+        .isThrownBy(() ->
+            PictureExport.write(
+                session, Format.SVG, View.GRAPH, options(300, 200), file, any -> {}))
         .withMessageContaining(FILE.text("nowhere"));
     try (var left = Files.list(directory)) {
       assertThat(left).isEmpty();
@@ -347,15 +345,14 @@ class PictureExportTest {
         new Session(Journal.recorded(ClusterSnapshot.EMPTY, List.of()), List.of(), Map.of(), 0);
 
     assertThatIOException()
-        .isThrownBy(
-            () ->
-                PictureExport.write(
-                    empty,
-                    Format.PNG,
-                    View.GRAPH,
-                    options(300, 200),
-                    directory.resolve("e.png"),
-                    any -> {}))
+        .isThrownBy(() ->
+            PictureExport.write(
+                empty,
+                Format.PNG,
+                View.GRAPH,
+                options(300, 200),
+                directory.resolve("e.png"),
+                any -> {}))
         .withMessageContaining(PICTURE.text("empty"));
   }
 

@@ -93,11 +93,10 @@ class CardFacesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void onlyAnEntryThatNoNodeHasUsedIsFaint(boolean isDark) throws Exception {
-    onFx(
-        () -> {
-          lab.appearance().chosenDarkProperty().set(isDark);
-          return true;
-        });
+    onFx(() -> {
+      lab.appearance().chosenDarkProperty().set(isDark);
+      return true;
+    });
 
     var entries = entries("nodes 3; split n1 | n2 n3; n1+1; n2+1");
 
@@ -136,24 +135,23 @@ class CardFacesTest {
     var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false);
     var models =
         CardModels.of(now, now.groups(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, 0);
-    return onFx(
-        () -> {
-          var card =
-              new NodeCard(
-                  lab.snapshotProperty(),
-                  lab.operations(),
-                  lab.nodes(),
-                  lab.selection(),
-                  "n1",
-                  () -> {});
-          var graph = new Pane(card);
-          graph.getStyleClass().add("graph");
-          LabTheme.apply(new Scene(graph), lab.appearance());
-          card.show(requireNonNull(models.get("n1")), size);
-          card.resize(size.width(), size.height());
-          graph.applyCss();
-          card.layout();
-          return card;
-        });
+    return onFx(() -> {
+      var card =
+          new NodeCard(
+              lab.snapshotProperty(),
+              lab.operations(),
+              lab.nodes(),
+              lab.selection(),
+              "n1",
+              () -> {});
+      var graph = new Pane(card);
+      graph.getStyleClass().add("graph");
+      LabTheme.apply(new Scene(graph), lab.appearance());
+      card.show(requireNonNull(models.get("n1")), size);
+      card.resize(size.width(), size.height());
+      graph.applyCss();
+      card.layout();
+      return card;
+    });
   }
 }

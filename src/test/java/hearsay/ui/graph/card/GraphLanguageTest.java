@@ -70,13 +70,12 @@ class GraphLanguageTest {
 
   @Test
   void anotherLanguageIsSpokenAtOnceByAllThatStandsThere() {
-    Platform.runLater(
-        () -> {
-          model.nodes().crash("n4");
-          model.links().cut(Set.of(new Link("n1", "n2"), new Link("n1", "n3")));
-          model.operations().arm("n1", 1);
-          model.operations().operate("n2", 1);
-        });
+    Platform.runLater(() -> {
+      model.nodes().crash("n4");
+      model.links().cut(Set.of(new Link("n1", "n2"), new Link("n1", "n3")));
+      model.operations().arm("n1", 1);
+      model.operations().operate("n2", 1);
+    });
     until(model, this::traceLast);
     until(
         model,
@@ -120,10 +119,9 @@ class GraphLanguageTest {
   private static Stream<String> texts(List<MenuItem> items) {
     return items.stream()
         .filter(item -> !(item instanceof SeparatorMenuItem))
-        .flatMap(
-            item ->
-                Stream.concat(
-                    Stream.of(item.getText()),
-                    item instanceof Menu menu ? texts(menu.getItems()) : Stream.empty()));
+        .flatMap(item ->
+            Stream.concat(
+                Stream.of(item.getText()),
+                item instanceof Menu menu ? texts(menu.getItems()) : Stream.empty()));
   }
 }

@@ -17,16 +17,15 @@ class HoldRingTest {
   @Test
   void longPressEndsWhenItsButtonIsRemoved() {
     var held = new CopyOnWriteArrayList<String>();
-    lab.run(
-        () -> {
-          var children = ((Pane) lab.stage().getScene().getRoot()).getChildren();
-          var removed = new Region();
-          var kept = new Region();
-          children.addAll(removed, kept);
-          new HoldRing(removed, () -> held.add("removed")).fill();
-          new HoldRing(kept, () -> held.add("kept")).fill();
-          children.remove(removed);
-        });
+    lab.run(() -> {
+      var children = ((Pane) lab.stage().getScene().getRoot()).getChildren();
+      var removed = new Region();
+      var kept = new Region();
+      children.addAll(removed, kept);
+      new HoldRing(removed, () -> held.add("removed")).fill();
+      new HoldRing(kept, () -> held.add("kept")).fill();
+      children.remove(removed);
+    });
 
     lab.until(() -> held.contains("kept"));
 

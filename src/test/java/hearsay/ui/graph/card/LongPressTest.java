@@ -18,14 +18,13 @@ class LongPressTest {
   void clickDuringWhichTheWindowFreezesIsStillAClick() {
     lab.until(() -> lab.isShown("#plus-n2"));
 
-    lab.onFx(
-        () -> {
-          var plus = lab.node("#plus-n2");
-          plus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_PRESSED, 0, 0));
-          Thread.sleep(700); // the freeze, which is longer than a long press
-          afterTwoFrames(() -> plus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_RELEASED, 0, 0)));
-          return true;
-        });
+    lab.onFx(() -> {
+      var plus = lab.node("#plus-n2");
+      plus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_PRESSED, 0, 0));
+      Thread.sleep(700); // the freeze, which is longer than a long press
+      afterTwoFrames(() -> plus.fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_RELEASED, 0, 0)));
+      return true;
+    });
 
     var operations = lab.viewModel().operations();
     lab.until(() -> lab.values().contains(1L) || !operations.armed().isEmpty());

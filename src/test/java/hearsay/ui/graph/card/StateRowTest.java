@@ -83,12 +83,11 @@ class StateRowTest {
     var cards =
         CardModels.of(snapshot, List.of(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, now);
     return WaitForAsyncUtils.waitFor(
-        WaitForAsyncUtils.asyncFx(
-            () -> {
-              var row = new StateRow("n1");
-              row.show(Objects.requireNonNull(cards.get("n1")).content(), 200, 40, 16);
-              return List.copyOf(row.getChildren());
-            }));
+        WaitForAsyncUtils.asyncFx(() -> {
+          var row = new StateRow("n1");
+          row.show(Objects.requireNonNull(cards.get("n1")).content(), 200, 40, 16);
+          return List.copyOf(row.getChildren());
+        }));
   }
 
   private static String text(Node cell, String part) {

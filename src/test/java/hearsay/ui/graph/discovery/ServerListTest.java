@@ -80,13 +80,8 @@ class ServerListTest {
     var list = new ServerList(journal, now, requireNonNull(now.environment().discovery()));
     return ((ServerPanel) list.at(millis))
         .entries().stream()
-            .map(
-                it ->
-                    it.name()
-                        + " "
-                        + it.port()
-                        + " "
-                        + (it.isExpired() ? "expired" : it.ageSeconds()))
+            .map(it ->
+                it.name() + " " + it.port() + " " + (it.isExpired() ? "expired" : it.ageSeconds()))
             .toList();
   }
 }

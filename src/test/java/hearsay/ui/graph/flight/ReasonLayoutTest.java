@@ -47,9 +47,8 @@ class ReasonLayoutTest {
     for (var to : names) {
       names.stream()
           .filter(from -> !from.equals(to))
-          .forEach(
-              from ->
-                  marks.add(mark(MessageEffect.Kind.REJECTED, from, to, "v1 not newer than v2")));
+          .forEach(from ->
+              marks.add(mark(MessageEffect.Kind.REJECTED, from, to, "v1 not newer than v2")));
     }
     var taken = new ArrayList<>(plan.boxes().values());
 

@@ -51,11 +51,10 @@ class MagnifierTest {
 
     whole
         .boxes()
-        .forEach(
-            (name, box) -> {
-              var expected = new Point(3 * box.center().x(), 3 * box.center().y());
-              assertThat(seen.box(name).center().distance(expected)).isLessThan(1.5);
-            });
+        .forEach((name, box) -> {
+          var expected = new Point(3 * box.center().x(), 3 * box.center().y());
+          assertThat(seen.box(name).center().distance(expected)).isLessThan(1.5);
+        });
   }
 
   private static CardPlan whole(int count, String topology) {

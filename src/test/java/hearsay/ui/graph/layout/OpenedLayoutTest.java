@@ -129,9 +129,8 @@ class OpenedLayoutTest {
       assertThat(frame.marks().values())
           .singleElement()
           .matches(mark -> WINDOW.contains(mark) && mark.overlapArea(plan.boxes().values()) == 0)
-          .satisfies(
-              mark ->
-                  assertThat(LinkHits.at(frame, mark.center()).map(LinkLine::pair)).contains(pair));
+          .satisfies(mark ->
+              assertThat(LinkHits.at(frame, mark.center()).map(LinkLine::pair)).contains(pair));
     }
   }
 

@@ -28,11 +28,9 @@ class StableLayoutTest {
 
     assertThat(Clearance.areApart(List.copyOf(after.boxes().values()), 1)).isTrue();
     assertThat(before.boxes())
-        .allSatisfy(
-            (node, box) -> {
-              var scaled =
-                  new Point(box.center().x() * width / 1280, box.center().y() * height / 560);
-              assertThat(after.box(node).contains(scaled)).as(node).isTrue();
-            });
+        .allSatisfy((node, box) -> {
+          var scaled = new Point(box.center().x() * width / 1280, box.center().y() * height / 560);
+          assertThat(after.box(node).contains(scaled)).as(node).isTrue();
+        });
   }
 }

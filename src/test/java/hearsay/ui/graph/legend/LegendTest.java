@@ -25,12 +25,11 @@ class LegendTest {
     var now = Stories.record(rule, "nodes 2; n1+1>m1").journal().latest();
 
     var words =
-        onFx(
-            () -> {
-              var legend = new Legend();
-              legend.show(Set.of(Symbol.VERSION, Symbol.MESSAGE), now, false);
-              return legend.getChildren().stream().map(it -> ((Label) it).getText()).toList();
-            });
+        onFx(() -> {
+          var legend = new Legend();
+          legend.show(Set.of(Symbol.VERSION, Symbol.MESSAGE), now, false);
+          return legend.getChildren().stream().map(it -> ((Label) it).getText()).toList();
+        });
 
     assertThat(words)
         .isEqualTo(Stream.of(items.split(" ")).map(it -> TEXTS.get("legend." + it)).toList());

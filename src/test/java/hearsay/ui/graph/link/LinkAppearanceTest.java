@@ -74,13 +74,12 @@ class LinkAppearanceTest {
 
   private static int mix(int top, int ground, double opacity) {
     return IntStream.of(16, 8, 0)
-        .map(
-            shift ->
-                (int)
-                        Math.round(
-                            opacity * ((top >> shift) & 255)
-                                + (1 - opacity) * ((ground >> shift) & 255))
-                    << shift)
+        .map(shift ->
+            (int)
+                    Math.round(
+                        opacity * ((top >> shift) & 255)
+                            + (1 - opacity) * ((ground >> shift) & 255))
+                << shift)
         .sum();
   }
 

@@ -100,11 +100,10 @@ class LinkRouterTest {
     var plan = Splits.plan(Splits.world("aaabbbcccddd").snapshot(), STAGE);
 
     assertThat(plan.bends().shapes().keySet())
-        .allMatch(
-            pair ->
-                plan.islands().stream()
-                    .anyMatch(
-                        it -> it.cards().contains(pair.from()) && it.cards().contains(pair.to())));
+        .allMatch(pair ->
+            plan.islands().stream()
+                .anyMatch(
+                    it -> it.cards().contains(pair.from()) && it.cards().contains(pair.to())));
   }
 
   @ParameterizedTest

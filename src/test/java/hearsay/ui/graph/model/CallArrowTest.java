@@ -41,10 +41,9 @@ class CallArrowTest {
     var journal = PlayedStory.of("nodes 2; gossip " + style + "; n1+1; round");
     var sent =
         journal.read(0, Integer.MAX_VALUE).stream()
-            .filter(
-                it ->
-                    it.event() instanceof JournalEvent.FrameSent frame
-                        && frame.message().kind() == MessageKind.STATE)
+            .filter(it ->
+                it.event() instanceof JournalEvent.FrameSent frame
+                    && frame.message().kind() == MessageKind.STATE)
             .findFirst()
             .orElseThrow();
 

@@ -91,9 +91,8 @@ class CardStatesTest {
     assertThat(cards).map(CardModel::slices).doesNotHaveDuplicates();
     assertThat(cards).map(CardModel::content).doesNotHaveDuplicates();
     assertThat(cards)
-        .allMatch(
-            card ->
-                card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).slices().isEmpty());
+        .allMatch(card ->
+            card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).slices().isEmpty());
   }
 
   @Test

@@ -145,10 +145,9 @@ class ForeignCrowdTest {
     var pair = new Link("n1", CollapsedNodes.NAME).undirected();
     return DrawnLinks.of(world.snapshot(), plan, LinkFrames.Emphasis.NONE).lines().stream()
         .filter(line -> line.pair().equals(pair))
-        .reduce(
-            (one, other) -> {
-              throw new AssertionError("two lines to the crowd");
-            })
+        .reduce((one, other) -> {
+          throw new AssertionError("two lines to the crowd");
+        })
         .orElseThrow();
   }
 }

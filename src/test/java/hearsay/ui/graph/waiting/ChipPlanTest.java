@@ -168,12 +168,11 @@ class ChipPlanTest {
     var chips = chips(journal, moment, room);
 
     assertThat(chips)
-        .map(
-            it ->
-                it.title()
-                    + it.shown().cells().stream()
-                        .map(cell -> " " + cell.figure())
-                        .collect(Collectors.joining()))
+        .map(it ->
+            it.title()
+                + it.shown().cells().stream()
+                    .map(cell -> " " + cell.figure())
+                    .collect(Collectors.joining()))
         .containsExactly("m1 +12", "m2 −6", "m3 +500");
     assertNothingCovered(chips, room);
     assertThat(chips(journal, moment, new ChipPlan.Room(room.cards(), room.area(), true)))
@@ -188,12 +187,11 @@ class ChipPlanTest {
 
   private static void assertOldestNearestToReceiver(List<Chip> oldestFirst) {
     var byLink = oldestFirst.stream().collect(Collectors.groupingBy(chip -> chip.id().link()));
-    byLink.forEach(
-        (link, chips) ->
-            assertThat(chips)
-                .as("%s", link)
-                .map(chip -> chip.link().nearestFraction(chip.center()))
-                .isSortedAccordingTo(Comparator.reverseOrder()));
+    byLink.forEach((link, chips) ->
+        assertThat(chips)
+            .as("%s", link)
+            .map(chip -> chip.link().nearestFraction(chip.center()))
+            .isSortedAccordingTo(Comparator.reverseOrder()));
   }
 
   private static void assertNothingCovered(List<Chip> chips, ChipPlan.Room room) {

@@ -47,9 +47,8 @@ class WaitingOnScreenTest {
 
     lab.run(() -> lab.node("#node-n2").requestFocus());
     lab.robot().type(KeyCode.LEFT);
-    lab.until(
-        () ->
-            String.valueOf(lab.stage().getScene().getFocusOwner().getId()).startsWith("waiting-"));
+    lab.until(() ->
+        String.valueOf(lab.stage().getScene().getFocusOwner().getId()).startsWith("waiting-"));
 
     lab.click("#waiting-m1-n2");
     lab.until(() -> lab.values().equals(List.of(1L, 1L, 0L, 0L, 0L)));
@@ -67,12 +66,11 @@ class WaitingOnScreenTest {
 
     lab.run(() -> ((Button) lab.node("#card-menu-n2")).fire());
     lab.until(() -> item(TEXTS.get("send")).isPresent());
-    lab.run(
-        () -> {
-          var send = (Menu) item(TEXTS.get("send")).orElseThrow();
-          send.getItems().stream().filter(it -> it.getText().equals("n4")).forEach(MenuItem::fire);
-          send.getParentPopup().hide();
-        });
+    lab.run(() -> {
+      var send = (Menu) item(TEXTS.get("send")).orElseThrow();
+      send.getItems().stream().filter(it -> it.getText().equals("n4")).forEach(MenuItem::fire);
+      send.getParentPopup().hide();
+    });
     lab.click("#waiting-m2-n4");
     lab.until(() -> lab.values().equals(List.of(1L, 1L, 1L, 1L, 0L)));
     assertThat(lab.onFx(() -> lab.now().cutLinks())).isEmpty();
@@ -114,12 +112,11 @@ class WaitingOnScreenTest {
     lab.run(() -> more().orElseThrow().requestFocus());
     lab.robot().type(KeyCode.ENTER);
     lab.until(() -> item(last).isPresent());
-    lab.run(
-        () -> {
-          var message = (Menu) item(last).orElseThrow();
-          message.getItems().getFirst().fire();
-          message.getParentPopup().hide();
-        });
+    lab.run(() -> {
+      var message = (Menu) item(last).orElseThrow();
+      message.getItems().getFirst().fire();
+      message.getParentPopup().hide();
+    });
 
     lab.until(() -> lab.now().waiting().size() == 8);
     assertThat(lab.onFx(() -> lab.now().waiting()))
@@ -139,27 +136,24 @@ class WaitingOnScreenTest {
     var cluster = lab.viewModel().cluster();
     cluster.linkEditor().setFaults(Map.of(link, new LinkFaults(false, MINUTE_NANOS, 0, 0, 0, 0)));
     // Without other links, n2 cannot hear of the update through a third node.
-    lab.run(
-        () ->
-            lab.viewModel()
-                .links()
-                .cut(Set.of(new Link("n2", "n3"), new Link("n2", "n4"), new Link("n2", "n5"))));
+    lab.run(() ->
+        lab.viewModel()
+            .links()
+            .cut(Set.of(new Link("n2", "n3"), new Link("n2", "n4"), new Link("n2", "n5"))));
     lab.until(() -> lab.now().cutLinks().size() >= 3 && !lab.viewModel().isBusy());
     var middle = lab.middle(link);
     lab.increment();
-    lab.until(
-        () ->
-            lab.now().flights().values().stream()
-                .anyMatch(it -> it.link().equals(link) && lab.now().wouldChangeReceiver(it)));
+    lab.until(() ->
+        lab.now().flights().values().stream()
+            .anyMatch(it -> it.link().equals(link) && lab.now().wouldChangeReceiver(it)));
 
     lab.robot().clickOn(middle, MouseButton.SECONDARY);
     lab.until(() -> item(TEXTS.get("hold")).isPresent() && lab.now().isPaused());
-    lab.run(
-        () -> {
-          var hold = item(TEXTS.get("hold")).orElseThrow();
-          hold.fire();
-          hold.getParentPopup().hide();
-        });
+    lab.run(() -> {
+      var hold = item(TEXTS.get("hold")).orElseThrow();
+      hold.fire();
+      hold.getParentPopup().hide();
+    });
 
     lab.until(() -> lab.isShown("#waiting-m1-n2") && !lab.now().isPaused());
     assertThat(lab.onFx(() -> lab.now().waiting()))

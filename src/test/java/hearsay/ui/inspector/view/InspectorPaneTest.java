@@ -99,11 +99,10 @@ class InspectorPaneTest {
   @Test
   void aSelectedNodeShowsItsVectorAndWhatChangedIt() {
     select(new Selection.Node("n1"));
-    onFx(
-        () -> {
-          model.operations().operate("n1", 1);
-          return true;
-        });
+    onFx(() -> {
+      model.operations().operate("n1", 1);
+      return true;
+    });
 
     until(
         model, () -> texts().contains(INSPECTOR.text("vector.new", INSPECTOR.text("cause.click"))));
@@ -117,11 +116,10 @@ class InspectorPaneTest {
     until(model, () -> texts().contains(INSPECTOR.text("sockets")));
     var title = labeled(INSPECTOR.text("sockets"));
 
-    onFx(
-        () -> {
-          model.operations().operate("n2", 1);
-          return true;
-        });
+    onFx(() -> {
+      model.operations().operate("n2", 1);
+      return true;
+    });
     until(
         model,
         () -> texts().contains(INSPECTOR.text("vector.new", INSPECTOR.text("cause.frame", "n2"))));
@@ -134,11 +132,10 @@ class InspectorPaneTest {
     select(new Selection.Node("n2"));
     until(model, () -> texts().contains(INSPECTOR.text("do.crash")));
 
-    onFx(
-        () -> {
-          ((Button) labeled(INSPECTOR.text("do.crash"))).fire();
-          return true;
-        });
+    onFx(() -> {
+      ((Button) labeled(INSPECTOR.text("do.crash"))).fire();
+      return true;
+    });
 
     until(
         model,
@@ -156,19 +153,17 @@ class InspectorPaneTest {
             texts().contains(INSPECTOR.text("do.crash"))
                 && !labeled(INSPECTOR.text("do.crash")).isDisabled());
 
-    onFx(
-        () -> {
-          model.timeline().seek(model.timeline().journal().end() - 1);
-          return true;
-        });
+    onFx(() -> {
+      model.timeline().seek(model.timeline().journal().end() - 1);
+      return true;
+    });
     until(model, () -> texts().contains(INSPECTOR.text("node.ran")));
     assertThat(onFx(() -> labeled(INSPECTOR.text("do.crash")).isDisabled())).isFalse();
 
-    onFx(
-        () -> {
-          model.gate().follow(new BlockedHistory());
-          return true;
-        });
+    onFx(() -> {
+      model.gate().follow(new BlockedHistory());
+      return true;
+    });
 
     until(
         model,
@@ -185,32 +180,30 @@ class InspectorPaneTest {
             model.nodes(), model.links(), model.selection(), model.timeline(), model.twin());
     var said = new ArrayList<Inspection>();
 
-    onFx(
-        () -> {
-          viewModel.inspectionProperty().subscribe((before, now) -> said.add(now));
-          for (var pulse = 0L; pulse < 60; pulse++) {
-            var before = story.snapshot();
-            if (pulse % 2 == 0) {
-              story.click("n1");
-            }
-            var fresh = story.journal.read(before.position(), 1);
-            viewModel.onFrame(
-                new ShownMoment(
-                    before, story.snapshot(), fresh, false, true, 0, pulse * 1_000_000_000 / 60));
-          }
-          return true;
-        });
+    onFx(() -> {
+      viewModel.inspectionProperty().subscribe((before, now) -> said.add(now));
+      for (var pulse = 0L; pulse < 60; pulse++) {
+        var before = story.snapshot();
+        if (pulse % 2 == 0) {
+          story.click("n1");
+        }
+        var fresh = story.journal.read(before.position(), 1);
+        viewModel.onFrame(
+            new ShownMoment(
+                before, story.snapshot(), fresh, false, true, 0, pulse * 1_000_000_000 / 60));
+      }
+      return true;
+    });
 
     assertThat(said).hasSize(4);
   }
 
   @Test
   void whenTheLanguageChangesAllItsWordsDo() {
-    onFx(
-        () -> {
-          model.operations().operate("n1", 1);
-          return true;
-        });
+    onFx(() -> {
+      model.operations().operate("n1", 1);
+      return true;
+    });
     select(new Selection.Node("n2"));
     until(
         model,
@@ -233,39 +226,35 @@ class InspectorPaneTest {
 
   private void allIsSaid() {
     var rest =
-        onFx(
-            () -> {
-              model.pulse(System.nanoTime());
-              return Untranslated.in(pane, SAME);
-            });
+        onFx(() -> {
+          model.pulse(System.nanoTime());
+          return Untranslated.in(pane, SAME);
+        });
     assertThat(rest).filteredOn(text -> !HEX.matcher(text).matches()).isEmpty();
   }
 
   /// Position of a frame's sending.
   private long sending(Link link) {
     return model.timeline().journal().read(0, 10_000).stream()
-        .filter(
-            entry ->
-                entry.event() instanceof JournalEvent.FrameSent sent && sent.link().equals(link))
+        .filter(entry ->
+            entry.event() instanceof JournalEvent.FrameSent sent && sent.link().equals(link))
         .findFirst()
         .orElseThrow()
         .position();
   }
 
   private static void speak(Locale language) {
-    onFx(
-        () -> {
-          CurrentLanguage.set(language);
-          return true;
-        });
+    onFx(() -> {
+      CurrentLanguage.set(language);
+      return true;
+    });
   }
 
   private void select(Selection selection) {
-    onFx(
-        () -> {
-          model.selection().selectionProperty().set(selection);
-          return true;
-        });
+    onFx(() -> {
+      model.selection().selectionProperty().set(selection);
+      return true;
+    });
   }
 
   private Set<String> texts() {

@@ -136,11 +136,10 @@ class CartCommandsTest {
 
   /// Waits until every node of every cluster has seen `count` updates.
   private static void settle(PulsedLab lab, int count) {
-    lab.until(
-        () ->
-            lab.model().gate().snapshots().stream()
-                .flatMap(now -> now.running().stream())
-                .allMatch(node -> node.state().version().intValueExact() == count));
+    lab.until(() ->
+        lab.model().gate().snapshots().stream()
+            .flatMap(now -> now.running().stream())
+            .allMatch(node -> node.state().version().intValueExact() == count));
   }
 
   private static List<String> updates(ClusterSnapshot now) {

@@ -29,10 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LessonRecoveryTest {
   static Stream<String> lessonsWithTurns() {
     return LessonLibrary.open().ids().stream()
-        .filter(
-            id ->
-                LessonDriver.builtIn(id).pages().stream()
-                    .anyMatch(page -> page.task() instanceof Task.Turn));
+        .filter(id ->
+            LessonDriver.builtIn(id).pages().stream()
+                .anyMatch(page -> page.task() instanceof Task.Turn));
   }
 
   @ParameterizedTest
@@ -40,14 +39,13 @@ class LessonRecoveryTest {
   @Tag("long")
   void showMeReachesEveryGoalAfterWrongMoves(String id) throws IOException {
     try (var user = new LessonDriver(id)) {
-      user.play(
-          turn -> {
-            makeWrongMoves(user);
-            user.lessons.solve();
-            user.until(Phase.READY);
-            user.until(() -> user.holds(turn.goal()));
-            assertThat(user.progress().visits().getLast().isSolutionShown()).isTrue();
-          });
+      user.play(turn -> {
+        makeWrongMoves(user);
+        user.lessons.solve();
+        user.until(Phase.READY);
+        user.until(() -> user.holds(turn.goal()));
+        assertThat(user.progress().visits().getLast().isSolutionShown()).isTrue();
+      });
     }
   }
 

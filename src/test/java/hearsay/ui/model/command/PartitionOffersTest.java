@@ -51,14 +51,11 @@ class PartitionOffersTest {
               .count();
       var groups =
           AROUND.stream()
-              .map(
-                  node ->
-                      AROUND.stream()
-                          .filter(
-                              other ->
-                                  other.equals(node)
-                                      || !cut.links().contains(new Link(node, other)))
-                          .toList())
+              .map(node ->
+                  AROUND.stream()
+                      .filter(other ->
+                          other.equals(node) || !cut.links().contains(new Link(node, other)))
+                      .toList())
               .distinct()
               .count();
       assertThat(borders).isEqualTo(groups).isBetween(2L, 3L);
@@ -68,13 +65,12 @@ class PartitionOffersTest {
   @Test
   void firstOfAnEvenRingIsInTheLeftHalfThoughTheOneBelowStandsAHairFurtherLeft() {
     var offers = new PartitionOffers(Story.of(Rule.PN, "n1", "n2", "n3", "n4")::snapshot, 1);
-    offers.setPositionSource(
-        () ->
-            Map.of(
-                "n1", new Session.Position(0.5, 0),
-                "n2", new Session.Position(1, 0.5),
-                "n3", new Session.Position(0.498, 1),
-                "n4", new Session.Position(0, 0.5)));
+    offers.setPositionSource(() ->
+        Map.of(
+            "n1", new Session.Position(0.5, 0),
+            "n2", new Session.Position(1, 0.5),
+            "n3", new Session.Position(0.498, 1),
+            "n4", new Session.Position(0, 0.5)));
 
     assertThat(offers.leftToRight()).containsExactly("n4", "n1", "n3", "n2");
   }

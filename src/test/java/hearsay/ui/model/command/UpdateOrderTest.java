@@ -58,11 +58,10 @@ class UpdateOrderTest {
   private void pulseUntil(BooleanSupplier condition) {
     await()
         .pollInSameThread()
-        .until(
-            () -> {
-              lab.model().pulse(0);
-              return condition.getAsBoolean();
-            });
+        .until(() -> {
+          lab.model().pulse(0);
+          return condition.getAsBoolean();
+        });
   }
 
   private BigInteger value() {

@@ -37,10 +37,9 @@ final class Author implements AutoCloseable {
 
   void act(Runnable action) {
     action.run();
-    lab.until(
-        () ->
-            model.sessions().progressProperty().get().isEmpty()
-                && Settling.isSettled(model.cluster().journal().latest()));
+    lab.until(() ->
+        model.sessions().progressProperty().get().isEmpty()
+            && Settling.isSettled(model.cluster().journal().latest()));
   }
 
   void play(String story) {

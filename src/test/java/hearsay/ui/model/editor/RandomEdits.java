@@ -100,10 +100,9 @@ final class RandomEdits {
     user.lab.pulse();
     // A run that continues from a paused moment is paused too.
     setPaused(false);
-    user.lab.until(
-        () ->
-            !user.model.timeline().isLive()
-                || Settling.isSettled(user.model.cluster().journal().latest()));
+    user.lab.until(() ->
+        !user.model.timeline().isLive()
+            || Settling.isSettled(user.model.cluster().journal().latest()));
     repairCaptions();
   }
 

@@ -145,15 +145,14 @@ class RandomEditsTest {
     return steps.stream()
         .map(it -> it.step().toString())
         .dropWhile(it -> it.startsWith("manual"))
-        .map(
-            step -> {
-              if (step.startsWith("manual")) {
-                numbers.clear();
-              }
-              return MESSAGE
-                  .matcher(step.replaceAll("@\\d+", ""))
-                  .replaceAll(it -> numbers.computeIfAbsent(it.group(), _ -> "m" + numbers.size()));
-            })
+        .map(step -> {
+          if (step.startsWith("manual")) {
+            numbers.clear();
+          }
+          return MESSAGE
+              .matcher(step.replaceAll("@\\d+", ""))
+              .replaceAll(it -> numbers.computeIfAbsent(it.group(), _ -> "m" + numbers.size()));
+        })
         .toList();
   }
 

@@ -51,11 +51,10 @@ class ScaleLabTest {
     lab.start(100_000);
     await()
         .atMost(LIMIT)
-        .until(
-            () -> {
-              lab.onFrame();
-              return !lab.points().isEmpty();
-            });
+        .until(() -> {
+          lab.onFrame();
+          return !lab.points().isEmpty();
+        });
 
     lab.cancel();
     boolean isIdleAtOnce = isIdle();

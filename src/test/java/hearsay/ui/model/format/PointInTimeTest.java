@@ -50,13 +50,12 @@ class PointInTimeTest {
   void everyPositionIsFoundAgainByWhatIsWrittenOfIt() {
     var entries =
         RandomStory.of(Rule.PN, 1, 300).entries().stream()
-            .map(
-                entry ->
-                    new JournalEntry(
-                        entry.position(),
-                        entry.position() * 300_000,
-                        5_000 + entry.position() * 3 / 10,
-                        entry.event()))
+            .map(entry ->
+                new JournalEntry(
+                    entry.position(),
+                    entry.position() * 300_000,
+                    5_000 + entry.position() * 3 / 10,
+                    entry.event()))
             .toList();
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
 

@@ -178,13 +178,12 @@ class GossipViewModelTest {
   }
 
   private void turnPagesUntil(BooleanSupplier isThere) {
-    lab.until(
-        () -> {
-          if (!isThere.getAsBoolean()) {
-            model.lessons().next();
-          }
-          return isThere.getAsBoolean();
-        });
+    lab.until(() -> {
+      if (!isThere.getAsBoolean()) {
+        model.lessons().next();
+      }
+      return isThere.getAsBoolean();
+    });
   }
 
   private List<GossipStyle> styles() {

@@ -103,11 +103,10 @@ class ClickerTest {
 
   private void gossip() {
     long end = timeline.journal().end() + 10;
-    lab.until(
-        () -> {
-          lab.model().cluster().runRound("n1");
-          return lab.now().position() > end;
-        });
+    lab.until(() -> {
+      lab.model().cluster().runRound("n1");
+      return lab.now().position() > end;
+    });
   }
 
   private void press(Runnable key) {

@@ -211,12 +211,11 @@ class TimelineTest {
     journal.append(new JournalEvent.Resumed());
     timeline
         .endProperty()
-        .addListener(
-            (_, _, _) -> {
-              while (journal.begin() == 0) {
-                journal.append(new JournalEvent.Resumed());
-              }
-            });
+        .addListener((_, _, _) -> {
+          while (journal.begin() == 0) {
+            journal.append(new JournalEvent.Resumed());
+          }
+        });
   }
 
   @Test
@@ -254,10 +253,9 @@ class TimelineTest {
     assertThat(lab.now().position()).isEqualTo(timeline.journal().end());
     assertThat(positions).hasSize((int) timeline.journal().end());
     assertThat(shown)
-        .allSatisfy(
-            showing ->
-                assertThat(showing.clusterNanos())
-                    .isGreaterThanOrEqualTo(showing.snapshot().atNanos()));
+        .allSatisfy(showing ->
+            assertThat(showing.clusterNanos())
+                .isGreaterThanOrEqualTo(showing.snapshot().atNanos()));
   }
 
   @Test

@@ -52,28 +52,26 @@ final class CourseStudent implements AutoCloseable {
   }
 
   void until(Callable<Boolean> condition) {
-    lab.until(
-        () -> {
-          host.scheduler().sleep(FRAME);
-          lab.sleep(FRAME.toNanos());
-          return condition.call();
-        });
+    lab.until(() -> {
+      host.scheduler().sleep(FRAME);
+      lab.sleep(FRAME.toNanos());
+      return condition.call();
+    });
   }
 
   /// Presses *Next* through the open scenes, and predicts the first choice of every question.
   void watch(CourseTopic topic) {
     lab.pulse();
-    until(
-        () -> {
-          if (plan().of(topic).isDone(CourseTopic.Part.WATCH)) {
-            return true;
-          }
-          if (model.presentation().get().isAsking()) {
-            model.picks().pick(0);
-          }
-          model.steps().next();
-          return false;
-        });
+    until(() -> {
+      if (plan().of(topic).isDone(CourseTopic.Part.WATCH)) {
+        return true;
+      }
+      if (model.presentation().get().isAsking()) {
+        model.picks().pick(0);
+      }
+      model.steps().next();
+      return false;
+    });
   }
 
   private Progress progress() {
@@ -114,11 +112,10 @@ final class CourseStudent implements AutoCloseable {
         lessons.commit();
       }
       until(() -> progress().hasNext());
-      until(
-          () -> {
-            lessons.next();
-            return progress().shownPage() > shown;
-          });
+      until(() -> {
+        lessons.next();
+        return progress().shownPage() > shown;
+      });
     }
     assertThat(errs).as("%s has no number to get wrong", lesson.id()).isFalse();
     return answers;

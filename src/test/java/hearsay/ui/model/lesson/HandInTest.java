@@ -17,22 +17,21 @@ class HandInTest {
     try (var driver = new LessonDriver("late-joiner")) {
       var lessons = driver.lessons;
       lessons.handIn().studentProperty().set(" Anna Lee ");
-      driver.until(
-          () -> {
-            switch (driver.progress().phase()) {
-              case ASKING -> {
-                lessons.answer().draftProperty().set(new Value.Count(BigInteger.valueOf(-99)));
-                lessons.commit();
-              }
-              case TURN -> {
-                if (!driver.progress().visits().getLast().isSkipped()) {
-                  lessons.skip();
-                }
-              }
-              default -> lessons.next();
+      driver.until(() -> {
+        switch (driver.progress().phase()) {
+          case ASKING -> {
+            lessons.answer().draftProperty().set(new Value.Count(BigInteger.valueOf(-99)));
+            lessons.commit();
+          }
+          case TURN -> {
+            if (!driver.progress().visits().getLast().isSkipped()) {
+              lessons.skip();
             }
-            return driver.progress().phase() == Phase.FINISHED;
-          });
+          }
+          default -> lessons.next();
+        }
+        return driver.progress().phase() == Phase.FINISHED;
+      });
 
       var saved = lessons.handIn().answers(driver.view());
 

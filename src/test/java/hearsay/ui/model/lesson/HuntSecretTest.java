@@ -48,11 +48,10 @@ class HuntSecretTest {
   @Test
   void theFaultIsListedOnlyAfterTheAnswer() throws IOException {
     try (var user = new LessonDriver("dead-link")) {
-      user.until(
-          () -> {
-            assertThat(listed(user)).isEmpty();
-            return user.progress().phase() == Phase.ASKING;
-          });
+      user.until(() -> {
+        assertThat(listed(user)).isEmpty();
+        return user.progress().phase() == Phase.ASKING;
+      });
 
       user.lessons.reveal();
       user.until(() -> !listed(user).isEmpty());

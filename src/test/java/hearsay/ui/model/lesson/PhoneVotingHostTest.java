@@ -18,11 +18,10 @@ class PhoneVotingHostTest {
       page.open(null, new Ballot("en", "Which?", List.of("1", "2")));
       await()
           .pollInSameThread()
-          .until(
-              () -> {
-                page.onFrame();
-                return !(page.accessProperty().get() instanceof PhoneAccess.Opening);
-              });
+          .until(() -> {
+            page.onFrame();
+            return !(page.accessProperty().get() instanceof PhoneAccess.Opening);
+          });
 
       assertThat(page.accessProperty().get())
           .isInstanceOfSatisfying(

@@ -130,10 +130,8 @@ final class CartClaimChecker {
       case CartReason.Inherited(var item, var remover) -> {
         assertThat(cart.items()).contains(item);
         assertThat(updates.keySet())
-            .anyMatch(
-                it ->
-                    it.replica().equals(remover)
-                        && it.operation().equals(new Operation.Remove(item)));
+            .anyMatch(it ->
+                it.replica().equals(remover) && it.operation().equals(new Operation.Remove(item)));
       }
       case CartReason.Dropped(var dots, _, var isItemGone) -> {
         assertThat(dots(basis)).doesNotContainAnyElementsOf(dots);
@@ -144,12 +142,11 @@ final class CartClaimChecker {
       case CartReason.AddWins(var dot, var remover) -> {
         assertThat(dots(basis)).contains(dot);
         assertThat(updates)
-            .anySatisfy(
-                (update, before) -> {
-                  assertThat(update.operation()).isEqualTo(new Operation.Remove(dot.item()));
-                  assertThat(update.replica()).isEqualTo(remover);
-                  assertThat(hasSeen(before, dot)).isFalse();
-                });
+            .anySatisfy((update, before) -> {
+              assertThat(update.operation()).isEqualTo(new Operation.Remove(dot.item()));
+              assertThat(update.replica()).isEqualTo(remover);
+              assertThat(hasSeen(before, dot)).isFalse();
+            });
       }
     }
   }

@@ -75,10 +75,9 @@ class CartViewsPropertyTest {
         long winner = ((Basis.Timestamp) cart.view().basis()).timeMillis();
         assertThat(written.getOrDefault(node.name(), List.of()))
             .as("seed %d: %s says %s", seed, node.name(), warning.label())
-            .anyMatch(
-                time ->
-                    time == winner
-                        || (time < winner && warning.label().contains(CartNames.time(time))));
+            .anyMatch(time ->
+                time == winner
+                    || (time < winner && warning.label().contains(CartNames.time(time))));
       }
     }
   }

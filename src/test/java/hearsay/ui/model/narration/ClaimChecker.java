@@ -87,21 +87,20 @@ final class ClaimChecker {
     HeadlineTest.assertFits(status);
     status.badges().forEach((node, badge) -> check(node, badge, now));
     claims(status)
-        .forEach(
-            claim -> {
-              checkNodes(claim);
-              switch (claim) {
-                case ClusterClaim it -> check(it, status, now);
-                case CounterClaim it -> check(it, status, now);
-                case LinkClaim it -> check(it, now);
-                case RoundClaim _ -> assertThat(now.rounds().isOn()).isTrue();
-                case ManualClaim it -> throw new AssertionError("not manual: " + it);
-                case CartClaim it -> throw new AssertionError("not a cart: " + it);
-                case OperationClaim it -> throw new AssertionError("sends states: " + it);
-                case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
-                default -> throw new AssertionError("unknown: " + claim);
-              }
-            });
+        .forEach(claim -> {
+          checkNodes(claim);
+          switch (claim) {
+            case ClusterClaim it -> check(it, status, now);
+            case CounterClaim it -> check(it, status, now);
+            case LinkClaim it -> check(it, now);
+            case RoundClaim _ -> assertThat(now.rounds().isOn()).isTrue();
+            case ManualClaim it -> throw new AssertionError("not manual: " + it);
+            case CartClaim it -> throw new AssertionError("not a cart: " + it);
+            case OperationClaim it -> throw new AssertionError("sends states: " + it);
+            case CustomClaim it -> throw new AssertionError("not a custom rule: " + it);
+            default -> throw new AssertionError("unknown: " + claim);
+          }
+        });
     if (status.text().tone() == Tone.GOOD) {
       checkGreen(status, now);
     }
@@ -125,13 +124,12 @@ final class ClaimChecker {
   private static void check(LinkClaim claim, ClusterSnapshot now) {
     assertThat(claim.change().links())
         .map(link -> now.link(link).orElseThrow())
-        .allMatch(
-            link ->
-                switch (claim.change().effect()) {
-                  case CLOSED -> link.faults().isSevered() && link.openSockets() == 0;
-                  case OPENED -> !link.faults().isSevered() && link.openSockets() > 0;
-                  case ADDED_CUT -> link.faults().isSevered();
-                });
+        .allMatch(link ->
+            switch (claim.change().effect()) {
+              case CLOSED -> link.faults().isSevered() && link.openSockets() == 0;
+              case OPENED -> !link.faults().isSevered() && link.openSockets() > 0;
+              case ADDED_CUT -> link.faults().isSevered();
+            });
   }
 
   private void checkGreen(Status status, ClusterSnapshot now) {

@@ -79,14 +79,12 @@ class CostTextTest {
       var cost = lab.model().status().costProperty();
       lab.until(() -> !cost.get().text().isEmpty());
       assertThat(cost.get().text())
-          .matches(
-              words ->
-                  IntStream.range(2, 20)
-                      .anyMatch(
-                          messages ->
-                              words.matches(
-                                  LAB.pattern("cost", 2, 1, ANY, messages, ANY, "@")
-                                      .replace("@", "\\E[5-9][0-9]\\Q"))));
+          .matches(words ->
+              IntStream.range(2, 20)
+                  .anyMatch(messages ->
+                      words.matches(
+                          LAB.pattern("cost", 2, 1, ANY, messages, ANY, "@")
+                              .replace("@", "\\E[5-9][0-9]\\Q"))));
     }
   }
 

@@ -229,16 +229,14 @@ class ForwardingPromiseTest {
     var link = new Link(receipt.from(), node);
     var isAsked =
         journal.snapshotAt(position).flights().values().stream()
-            .anyMatch(
-                it ->
-                    it.link().equals(link.reversed()) && it.message().kind() == MessageKind.GRAFT);
+            .anyMatch(it ->
+                it.link().equals(link.reversed()) && it.message().kind() == MessageKind.GRAFT);
     var isGrafted =
         JournalPages.forward(journal, position, receipt.position())
-            .anyMatch(
-                it ->
-                    it.event() instanceof JournalEvent.TreeChanged(var from, var to, _, var isEager)
-                        && isEager
-                        && link.equals(new Link(from, to)));
+            .anyMatch(it ->
+                it.event() instanceof JournalEvent.TreeChanged(var from, var to, _, var isEager)
+                    && isEager
+                    && link.equals(new Link(from, to)));
     return (isGrafted && !isAsked) || neededRepair(link.from(), journal, position, outcome);
   }
 

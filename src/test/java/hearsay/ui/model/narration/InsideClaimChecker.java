@@ -113,9 +113,8 @@ final class InsideClaimChecker {
           assertThat(leg.message().kind()).isEqualTo(MessageKind.STATE);
       case InsideClaim.Lost(var leg) ->
           assertThat(past())
-              .anyMatch(
-                  event ->
-                      event instanceof JournalEvent.FrameLost it && it.frame().equals(leg.frame()));
+              .anyMatch(event ->
+                  event instanceof JournalEvent.FrameLost it && it.frame().equals(leg.frame()));
       case InsideClaim.Takes(var delivery, var received) -> {
         checkIsShown(delivery);
         assertThat(received)

@@ -112,9 +112,8 @@ class InsideStatusTest {
     var journal = play(LOST_PUSH + "; round at n3; m2>n1; m3>n3");
 
     assertThat(JournalPages.forward(journal, 0, journal.end()))
-        .filteredOn(
-            it ->
-                it.event() instanceof JournalEvent.Moved(var move) && move instanceof Step.Deliver)
+        .filteredOn(it ->
+            it.event() instanceof JournalEvent.Moved(var move) && move instanceof Step.Deliver)
         .map(it -> InsideClaimChecker.jump(journal, journal.snapshotAt(it.position() + 1), INSIDE))
         .hasSize(3)
         .allMatch(it -> it.headline() instanceof InsideClaim.Messages);
@@ -236,12 +235,11 @@ class InsideStatusTest {
           .allMatch(it -> it.line().orElseThrow() instanceof InsideClaim);
       assertThat(runs).hasSizeGreaterThan(3);
       assertThat(runs.subList(0, runs.size() - 1))
-          .allSatisfy(
-              run -> {
-                assertThat(run.getFirst().legs()).as("from its start").hasSize(1);
-                assertThat(run.getLast().legs()).as("to its answer").hasSize(2);
-                assertThat(run).filteredOn(it -> !it.isOpen()).hasSizeGreaterThan(4 * 3);
-              });
+          .allSatisfy(run -> {
+            assertThat(run.getFirst().legs()).as("from its start").hasSize(1);
+            assertThat(run.getLast().legs()).as("to its answer").hasSize(2);
+            assertThat(run).filteredOn(it -> !it.isOpen()).hasSizeGreaterThan(4 * 3);
+          });
     }
   }
 

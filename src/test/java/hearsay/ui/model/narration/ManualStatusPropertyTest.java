@@ -256,11 +256,8 @@ class ManualStatusPropertyTest {
       var had = state(before, node).history();
       var has = state(now, node).history();
       return causes.entrySet().stream()
-          .anyMatch(
-              it ->
-                  has.covers(it.getKey())
-                      && !had.covers(it.getKey())
-                      && !has.covers(it.getValue()));
+          .anyMatch(it ->
+              has.covers(it.getKey()) && !had.covers(it.getKey()) && !has.covers(it.getValue()));
     }
 
     private boolean learnsNothing(String node) {
@@ -272,10 +269,8 @@ class ManualStatusPropertyTest {
       claim.nodes().forEach(node -> assertThat(NODES).contains(node));
       if (claim instanceof ManualClaim it) {
         it.nodes()
-            .forEach(
-                node ->
-                    assertThat(it instanceof ManualClaim.Account ? node : it.text())
-                        .contains(node));
+            .forEach(node ->
+                assertThat(it instanceof ManualClaim.Account ? node : it.text()).contains(node));
         check(it);
       } else if (claim instanceof OperationClaim it) {
         oracle.check(it);
@@ -358,11 +353,10 @@ class ManualStatusPropertyTest {
       assertThat(
               cluster.journal().read(0, (int) now.position()).stream()
                   .map(it -> it.event())
-                  .filter(
-                      it ->
-                          it.equals(new JournalEvent.RequestEnded(earlier))
-                              || (it instanceof JournalEvent.RequestStarted(var start)
-                                  && start.id() == later.id())))
+                  .filter(it ->
+                      it.equals(new JournalEvent.RequestEnded(earlier))
+                          || (it instanceof JournalEvent.RequestStarted(var start)
+                              && start.id() == later.id())))
           .hasExactlyElementsOfTypes(
               JournalEvent.RequestEnded.class, JournalEvent.RequestStarted.class);
       assertThat(later.state().history().covers(earlier.state().history())).isFalse();

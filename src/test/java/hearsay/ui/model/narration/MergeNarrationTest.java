@@ -262,10 +262,9 @@ class MergeNarrationTest {
     var nanos =
         laterNanos
             + story.entries().reversed().stream()
-                .filter(
-                    it ->
-                        it.event() instanceof JournalEvent.FrameDelivered d
-                            && !d.before().equals(d.after()))
+                .filter(it ->
+                    it.event() instanceof JournalEvent.FrameDelivered d
+                        && !d.before().equals(d.after()))
                 .findFirst()
                 .orElseThrow()
                 .atNanos();

@@ -142,11 +142,10 @@ class OperationStatusTest {
         .extracting(it -> it.name().orElseThrow())
         .containsExactly("m2", "m3");
     assertThat(statuses(journal))
-        .anyMatch(
-            it ->
-                it.headline() instanceof Holds holds
-                    && holds.more() == 1
-                    && holds.prospect() == Prospect.ON_ITS_WAY);
+        .anyMatch(it ->
+            it.headline() instanceof Holds holds
+                && holds.more() == 1
+                && holds.prospect() == Prospect.ON_ITS_WAY);
   }
 
   @Test
@@ -314,10 +313,8 @@ class OperationStatusTest {
           moveAMessage(cluster, random);
         }
         eventually()
-            .until(
-                () ->
-                    cluster.journal().latest().flights().values().stream()
-                        .allMatch(it -> it.waits()));
+            .until(() ->
+                cluster.journal().latest().flights().values().stream().allMatch(it -> it.waits()));
       }
       return cluster.journal();
     }
@@ -358,21 +355,20 @@ class OperationStatusTest {
 
   /// Returns every English sentence of the bar, "Why?", speech and the list of deliveries.
   private static Set<String> said(Journal journal) {
-    return Language.inEnglish(
-        () -> {
-          var all = new TreeSet<String>();
-          long position = journal.begin();
-          for (var status : statuses(journal)) {
-            var event = journal.find(position++).orElseThrow().event();
-            if (all.add(status.text().spoken() + " | " + status.totalsText())) {
-              all.addAll(why(journal, position, status));
-            }
-            all.addAll(SpokenEvents.of(List.of(event), 1));
-            if (event instanceof FrameDelivered) {
-              all.add(EventText.line(event));
-            }
-          }
-          return all;
-        });
+    return Language.inEnglish(() -> {
+      var all = new TreeSet<String>();
+      long position = journal.begin();
+      for (var status : statuses(journal)) {
+        var event = journal.find(position++).orElseThrow().event();
+        if (all.add(status.text().spoken() + " | " + status.totalsText())) {
+          all.addAll(why(journal, position, status));
+        }
+        all.addAll(SpokenEvents.of(List.of(event), 1));
+        if (event instanceof FrameDelivered) {
+          all.add(EventText.line(event));
+        }
+      }
+      return all;
+    });
   }
 }

@@ -111,12 +111,11 @@ class RestartReportsTest {
 
     assertThat(notices.shown())
         .singleElement()
-        .satisfies(
-            notice -> {
-              assertThat(notice.text())
-                  .isEqualTo(LAB.text("log.dropped", "n1", "half a record at the end"));
-              assertThat(notice.isInfo()).isTrue();
-            });
+        .satisfies(notice -> {
+          assertThat(notice.text())
+              .isEqualTo(LAB.text("log.dropped", "n1", "half a record at the end"));
+          assertThat(notice.isInfo()).isTrue();
+        });
   }
 
   private void begin(Rule rule, boolean isLogged) {

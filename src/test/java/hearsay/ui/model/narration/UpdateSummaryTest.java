@@ -401,11 +401,10 @@ public class UpdateSummaryTest {
     var nodes = IntStream.rangeClosed(1, 201).mapToObj(i -> "n" + i).toList();
     var story = Story.of(Rule.PN, Set.of(), nodes.toArray(String[]::new));
 
-    nodes.forEach(
-        node ->
-            story
-                .happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7))
-                .applied(node, 1));
+    nodes.forEach(node ->
+        story
+            .happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7))
+            .applied(node, 1));
 
     assertThat(news(story)).isEmpty();
     assertThat(told(story)).isEqualTo(LAB.text("story.concurrent", LAB.text("story.many")));

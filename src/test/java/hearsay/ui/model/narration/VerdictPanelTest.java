@@ -28,11 +28,10 @@ class VerdictPanelTest {
   void whileNobodyHasHeardAllOfACrowdItSaysHowFarTheyAre() {
     var nodes = IntStream.rangeClosed(1, 40).mapToObj(i -> "n" + i).toList();
     var story = Story.of(Rule.PN, nodes.toArray(String[]::new));
-    nodes.forEach(
-        node ->
-            story
-                .happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7))
-                .applied(node, 1));
+    nodes.forEach(node ->
+        story
+            .happens(new JournalEvent.OperationClicked(node, Operation.of(1), 7))
+            .applied(node, 1));
 
     nodes.subList(1, 20).forEach(node -> story.tell(node, "n1"));
     nodes.subList(1, 20).forEach(node -> story.tell("n1", node));

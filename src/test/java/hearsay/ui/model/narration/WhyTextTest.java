@@ -188,15 +188,14 @@ class WhyTextTest {
   private void start(int nodes, InjectedBug mistake) {
     journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null));
     IntStream.rangeClosed(1, nodes)
-        .forEach(
-            i ->
-                journal.append(
-                    new JournalEvent.NodeStarted(
-                        "n" + i,
-                        new PeerAddress("127.0.0.1", 20_000 + i),
-                        new ActorId("n" + i, 1),
-                        PnCounter.empty(),
-                        false)));
+        .forEach(i ->
+            journal.append(
+                new JournalEvent.NodeStarted(
+                    "n" + i,
+                    new PeerAddress("127.0.0.1", 20_000 + i),
+                    new ActorId("n" + i, 1),
+                    PnCounter.empty(),
+                    false)));
   }
 
   private WhyText why() {
@@ -226,13 +225,10 @@ class WhyTextTest {
     story.click("n1", 2).crash("n1").start("n1").click("n1", 1);
 
     assertThat(lines(story))
-        .map(
-            line ->
-                line.replaceFirst(
-                    LAB.pattern("why.since", "", ANY, 1)
-                        + "|"
-                        + LAB.pattern("why.since", "", ANY, 2),
-                    ""))
+        .map(line ->
+            line.replaceFirst(
+                LAB.pattern("why.since", "", ANY, 1) + "|" + LAB.pattern("why.since", "", ANY, 2),
+                ""))
         .startsWith(
             VERDICT.text("lacks", "n1", 1, "+1", "n1"),
             VERDICT.text("lacks", "n2", 1, "+1", "n1"),

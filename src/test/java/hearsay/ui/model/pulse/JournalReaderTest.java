@@ -31,16 +31,15 @@ class JournalReaderTest {
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(1))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              for (var i = 0; i < 7 && toCome.hasNext(); i++) {
-                journal.append(toCome.next().event());
-              }
-              var reading = reader.read(journal);
-              read.addAll(reading.fresh());
-              assertThat(reading.snapshot().position()).isEqualTo(read.size());
-              return read.size() == story.entries().size();
-            });
+        .until(() -> {
+          for (var i = 0; i < 7 && toCome.hasNext(); i++) {
+            journal.append(toCome.next().event());
+          }
+          var reading = reader.read(journal);
+          read.addAll(reading.fresh());
+          assertThat(reading.snapshot().position()).isEqualTo(read.size());
+          return read.size() == story.entries().size();
+        });
 
     assertThat(read).isEqualTo(journal.read(0, Integer.MAX_VALUE));
   }

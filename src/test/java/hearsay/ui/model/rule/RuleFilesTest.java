@@ -301,15 +301,14 @@ class RuleFilesTest {
 
   private void awaitRunners(int count) {
     await()
-        .until(
-            () -> {
-              try (var runners = Files.lines(directory.resolve("runners"))) {
-                return runners
-                        .flatMap(it -> ProcessHandle.of(Long.parseLong(it)).stream())
-                        .filter(ProcessHandle::isAlive)
-                        .count()
-                    == count;
-              }
-            });
+        .until(() -> {
+          try (var runners = Files.lines(directory.resolve("runners"))) {
+            return runners
+                    .flatMap(it -> ProcessHandle.of(Long.parseLong(it)).stream())
+                    .filter(ProcessHandle::isAlive)
+                    .count()
+                == count;
+          }
+        });
   }
 }

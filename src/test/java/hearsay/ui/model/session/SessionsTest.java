@@ -45,9 +45,8 @@ class SessionsTest {
   void start() throws IOException {
     lab = new PulsedLab(SETTINGS);
     // A recording begins where all nodes are linked.
-    lab.until(
-        () ->
-            lab.now().links().values().stream().filter(at -> !at.sockets().isEmpty()).count() == 6);
+    lab.until(() ->
+        lab.now().links().values().stream().filter(at -> !at.sockets().isEmpty()).count() == 6);
     lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n3") == 1);
   }
@@ -369,11 +368,10 @@ class SessionsTest {
       await()
           .atMost(Duration.ofSeconds(60))
           .pollInSameThread()
-          .until(
-              () -> {
-                model.pulse(pulses[0] += 1_000_000);
-                return model.timeline().isLive();
-              });
+          .until(() -> {
+            model.pulse(pulses[0] += 1_000_000);
+            return model.timeline().isLive();
+          });
       assertThat(model.cluster().nodes()).hasSize(3);
     }
   }
@@ -405,11 +403,10 @@ class SessionsTest {
 
       await()
           .pollInSameThread()
-          .until(
-              () -> {
-                model.pulse(0);
-                return !model.isBusy();
-              });
+          .until(() -> {
+            model.pulse(0);
+            return !model.isBusy();
+          });
       assertThat(model.timeline().isLive()).isTrue();
       assertThat(model.cluster().nodes()).hasSize(3);
       assertThat(model.cluster().journal().latest().operations().value()).isEqualTo(2);

@@ -35,19 +35,14 @@ class ClusterShapeTest {
     model.links().applyFaults((_, _) -> new LinkFaults(false, 0, 0, 0.1, 0, 0), "Loss");
 
     shape.addOne();
-    lab.until(
-        () ->
-            lab.caption()
-                .text()
-                .equals(LAB.text("links.spared", LAB.text("nodes.joined", 1, "n5"))));
+    lab.until(() ->
+        lab.caption().text().equals(LAB.text("links.spared", LAB.text("nodes.joined", 1, "n5"))));
 
     shape.setTopology(Topology.MESH);
-    lab.until(
-        () ->
-            lab.caption()
-                .text()
-                .equals(
-                    LAB.text(
-                        "links.spared", LAB.text("choice.topology", LAB.text("topology.mesh")))));
+    lab.until(() ->
+        lab.caption()
+            .text()
+            .equals(
+                LAB.text("links.spared", LAB.text("choice.topology", LAB.text("topology.mesh")))));
   }
 }

@@ -241,10 +241,9 @@ class DeliveryOrderChoiceTest {
 
   private void settle() {
     lab.pulse();
-    lab.until(
-        () ->
-            !model.twin().isRunning()
-                || !Objects.requireNonNull(model.twin().shownProperty().get()).isBusy());
+    lab.until(() ->
+        !model.twin().isRunning()
+            || !Objects.requireNonNull(model.twin().shownProperty().get()).isBusy());
     lab.pulse();
   }
 

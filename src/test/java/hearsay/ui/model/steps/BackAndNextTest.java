@@ -116,10 +116,8 @@ class BackAndNextTest {
       slow.back();
 
       slow.model.steps().next();
-      slow.lab.until(
-          () ->
-              slow.lab.now().flights().values().stream()
-                  .anyMatch(slow.lab.now()::wouldChangeReceiver));
+      slow.lab.until(() ->
+          slow.lab.now().flights().values().stream().anyMatch(slow.lab.now()::wouldChangeReceiver));
 
       assertThat(slow.values()).containsExactly(1L, 0L, 0L);
       assertThat(slow.model.timeline().playingProperty().get()).isTrue();
@@ -328,8 +326,7 @@ class BackAndNextTest {
     assertThat(user.model.twin().shownProperty().get().captions().currentProperty().get().text())
         .isEqualTo(Texts.of(StepTargets.class).get("sides.message", "m2", "n1"));
     assertThat(user.sides())
-        .allSatisfy(
-            side ->
-                assertThat(StepTargets.waiting(side, "m3", "n3")).contains(new Link("n2", "n3")));
+        .allSatisfy(side ->
+            assertThat(StepTargets.waiting(side, "m3", "n3")).contains(new Link("n2", "n3")));
   }
 }

@@ -137,12 +137,11 @@ class InterludeTest {
   void aClickAndTwoQuickPressesGoOnByOnePress() {
     open(LECTURE, 4);
 
-    user.act(
-        it -> {
-          it.operations().operate("n2", 1);
-          it.steps().next();
-          it.steps().next();
-        });
+    user.act(it -> {
+      it.operations().operate("n2", 1);
+      it.steps().next();
+      it.steps().next();
+    });
 
     assertThat(words()).isEqualTo("The sides merge.");
     assertThat(user.values()).containsOnly(3L);
@@ -153,11 +152,10 @@ class InterludeTest {
     open(LECTURE, 4);
     user.model.pace().change(500_000_000);
 
-    user.act(
-        it -> {
-          it.steps().next();
-          it.operations().operate("n2", 1);
-        });
+    user.act(it -> {
+      it.steps().next();
+      it.operations().operate("n2", 1);
+    });
     user.next();
 
     assertThat(words()).isEqualTo(returned(WORDS.get("undone.update", "Ben", "+1")));

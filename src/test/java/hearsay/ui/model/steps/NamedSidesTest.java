@@ -84,10 +84,9 @@ class NamedSidesTest {
     take(SPLIT);
 
     assertThat(user.model.timeline().journal().read(0, Integer.MAX_VALUE))
-        .filteredOn(
-            it ->
-                it.event() instanceof JournalEvent.SidesNamed
-                    || it.event() instanceof JournalEvent.LinkFaultsChanged)
+        .filteredOn(it ->
+            it.event() instanceof JournalEvent.SidesNamed
+                || it.event() instanceof JournalEvent.LinkFaultsChanged)
         .first()
         .matches(it -> it.event() instanceof JournalEvent.SidesNamed);
   }

@@ -37,15 +37,14 @@ final class Presenter implements AutoCloseable {
 
   void act(Consumer<LabViewModel> action) {
     action.accept(model);
-    lab.until(
-        () -> {
-          if (model.timeline().isPlayingStep()) {
-            lab.sleep(SECOND_NANOS);
-            return false;
-          }
-          return !model.timeline().isLive()
-              || sides().stream().allMatch(it -> it.isPaused() || Settling.isSettled(it));
-        });
+    lab.until(() -> {
+      if (model.timeline().isPlayingStep()) {
+        lab.sleep(SECOND_NANOS);
+        return false;
+      }
+      return !model.timeline().isLive()
+          || sides().stream().allMatch(it -> it.isPaused() || Settling.isSettled(it));
+    });
   }
 
   void increment(String node) {

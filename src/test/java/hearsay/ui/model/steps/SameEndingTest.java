@@ -196,12 +196,8 @@ class SameEndingTest {
     var reads =
         end.nodes().keySet().stream()
             .flatMap(it -> end.requests().lastRead(it).stream())
-            .map(
-                it ->
-                    "read at "
-                        + it.node()
-                        + " "
-                        + (it.state() == null ? null : it.state().value()));
+            .map(it ->
+                "read at " + it.node() + " " + (it.state() == null ? null : it.state().value()));
     return Stream.concat(nodes, reads).sorted().collect(Collectors.joining(", "));
   }
 

@@ -124,12 +124,11 @@ class WatchTest {
     await()
         .pollInSameThread()
         .pollInterval(Duration.ZERO)
-        .until(
-            () -> {
-              scheduler.sleep(Duration.ofMillis(5));
-              user.model.pulse(user.model.frameNanos());
-              return watching().filter(Watching::isAtStart).isPresent();
-            });
+        .until(() -> {
+          scheduler.sleep(Duration.ofMillis(5));
+          user.model.pulse(user.model.frameNanos());
+          return watching().filter(Watching::isAtStart).isPresent();
+        });
     user.next();
 
     assertThat(watching()).contains(new Watching(TOPIC, true, Forward.NEXT));

@@ -64,11 +64,10 @@ class StudentWorkTest {
     responds.complete(null);
     await()
         .pollInSameThread()
-        .until(
-            () -> {
-              work.onFrame(0);
-              return !work.hasJob();
-            });
+        .until(() -> {
+          work.onFrame(0);
+          return !work.hasJob();
+        });
   }
 
   private static Fact watched(String scene) {

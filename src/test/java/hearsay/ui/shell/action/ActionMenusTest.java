@@ -18,19 +18,18 @@ class ActionMenusTest {
 
   @Test
   void onMacOsMenusAndSubmenusHaveItemsBeforeTheyOpen() {
-    OperatingSystem.MAC.simulate(
-        () -> {
-          var menu = ActionMenus.menu(top);
-          assertThat(menu.getItems()).extracting(MenuItem::getText).containsExactly("a");
+    OperatingSystem.MAC.simulate(() -> {
+      var menu = ActionMenus.menu(top);
+      assertThat(menu.getItems()).extracting(MenuItem::getText).containsExactly("a");
 
-          var submenu = (Menu) menu.getItems().getFirst();
-          assertThat(submenu.getItems())
-              .extracting(MenuItem::getText)
-              .startsWith("n1", "n2")
-              .hasSizeLessThan(100);
+      var submenu = (Menu) menu.getItems().getFirst();
+      assertThat(submenu.getItems())
+          .extracting(MenuItem::getText)
+          .startsWith("n1", "n2")
+          .hasSizeLessThan(100);
 
-          submenu.getOnShowing().handle(new Event(Menu.ON_SHOWING));
-          assertThat(submenu.getItems()).hasSameSizeAs(actions);
-        });
+      submenu.getOnShowing().handle(new Event(Menu.ON_SHOWING));
+      assertThat(submenu.getItems()).hasSameSizeAs(actions);
+    });
   }
 }

@@ -20,48 +20,46 @@ class DialogsOnScreenTest {
 
   @Test
   void preferencesChangeAndFollowTheSettings() {
-    lab.run(
-        () -> {
-          var appearance = lab.viewModel().appearance();
-          var before = lab.viewModel().settings();
-          dialogs().showPreferences(LabSettings.DEFAULT.start()::size);
-          assertThat(lab.viewModel().settings()).isEqualTo(before);
+    lab.run(() -> {
+      var appearance = lab.viewModel().appearance();
+      var before = lab.viewModel().settings();
+      dialogs().showPreferences(LabSettings.DEFAULT.start()::size);
+      assertThat(lab.viewModel().settings()).isEqualTo(before);
 
-          press("#theme-dark");
-          assertThat(appearance.darkProperty().get()).isTrue();
-          assertThat(lab.viewModel().settings().start().isDark()).isTrue();
-          appearance.projectorProperty().set(true);
-          press("#saveStartup");
-          press("#saveStartup");
-          assertThat(lab.viewModel().settings().start().isProjector()).isTrue();
-          press("#resetStartup");
-          assertThat(lab.viewModel().settings().start()).isEqualTo(LabSettings.DEFAULT.start());
-          press("#theme-system");
-          assertThat(appearance.chosenDark()).isNull();
+      press("#theme-dark");
+      assertThat(appearance.darkProperty().get()).isTrue();
+      assertThat(lab.viewModel().settings().start().isDark()).isTrue();
+      appearance.projectorProperty().set(true);
+      press("#saveStartup");
+      press("#saveStartup");
+      assertThat(lab.viewModel().settings().start().isProjector()).isTrue();
+      press("#resetStartup");
+      assertThat(lab.viewModel().settings().start()).isEqualTo(LabSettings.DEFAULT.start());
+      press("#theme-system");
+      assertThat(appearance.chosenDark()).isNull();
 
-          appearance.reducedMotionProperty().set(true);
-          assertThat(((RadioButton) find("#motion-reduced")).isSelected()).isTrue();
-          press("#closeDialog");
-        });
+      appearance.reducedMotionProperty().set(true);
+      assertThat(((RadioButton) find("#motion-reduced")).isSelected()).isTrue();
+      press("#closeDialog");
+    });
   }
 
   @Test
   void aDialogOpensOnceAndTheGlossaryFiltersAsTheUserTypes() {
-    lab.run(
-        () -> {
-          var dialogs = dialogs();
-          var windows = Window.getWindows().size();
-          dialogs.showAbout();
-          dialogs.showAbout();
-          assertThat(Window.getWindows()).hasSize(windows + 1);
-          press("#closeDialog");
+    lab.run(() -> {
+      var dialogs = dialogs();
+      var windows = Window.getWindows().size();
+      dialogs.showAbout();
+      dialogs.showAbout();
+      assertThat(Window.getWindows()).hasSize(windows + 1);
+      press("#closeDialog");
 
-          dialogs.showGlossary();
-          ((TextField) find("#query")).setText("crdt");
-          assertThat(((VBox) find("#terms")).getChildren()).hasSameSizeAs(Glossary.search("crdt"));
-          press("#closeDialog");
-          assertThat(Window.getWindows()).hasSize(windows);
-        });
+      dialogs.showGlossary();
+      ((TextField) find("#query")).setText("crdt");
+      assertThat(((VBox) find("#terms")).getChildren()).hasSameSizeAs(Glossary.search("crdt"));
+      press("#closeDialog");
+      assertThat(Window.getWindows()).hasSize(windows);
+    });
   }
 
   private Dialogs dialogs() {

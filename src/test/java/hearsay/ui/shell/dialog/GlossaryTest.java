@@ -20,12 +20,11 @@ class GlossaryTest {
         Language.set(language);
         assertThat(Glossary.search(""))
             .isNotEmpty()
-            .allSatisfy(
-                term -> {
-                  var typed = term.name().toLowerCase(Locale.ROOT).replace('-', ' ');
-                  assertThat(Glossary.search(typed)).contains(term);
-                  assertThat(term.definition()).isNotBlank();
-                });
+            .allSatisfy(term -> {
+              var typed = term.name().toLowerCase(Locale.ROOT).replace('-', ' ');
+              assertThat(Glossary.search(typed)).contains(term);
+              assertThat(term.definition()).isNotBlank();
+            });
       }
     } finally {
       Language.set(before);

@@ -43,10 +43,9 @@ class KeyChangeTest {
     lab.run(() -> ((TextField) lab.node("#helpQuery")).setText(SHELL.text("command.projector")));
     lab.click("#key-PROJECTOR");
     lab.robot().type(KeyCode.E);
-    lab.until(
-        () ->
-            lab.text("#change")
-                .startsWith(SHELL.text("change.taken", "E", SHELL.text("command.explore"))));
+    lab.until(() ->
+        lab.text("#change")
+            .startsWith(SHELL.text("change.taken", "E", SHELL.text("command.explore"))));
     lab.robot().type(KeyCode.K);
 
     lab.until(() -> lab.text("#key-PROJECTOR").equals("K"));

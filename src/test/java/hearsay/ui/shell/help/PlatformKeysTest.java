@@ -31,11 +31,10 @@ class PlatformKeysTest {
   void modifiersFollowThePlatform(
       OperatingSystem system, String held, KeyCode key, Modifiers meaning) {
     var event = press(KeyCode.F, "f", held);
-    system.simulate(
-        () -> {
-          assertThat(Modifiers.of(event)).isEqualTo(meaning);
-          assertThat(new KeyTranslator().translate(event)).isEqualTo(key);
-        });
+    system.simulate(() -> {
+      assertThat(Modifiers.of(event)).isEqualTo(meaning);
+      assertThat(new KeyTranslator().translate(event)).isEqualTo(key);
+    });
   }
 
   @ParameterizedTest
@@ -52,31 +51,28 @@ class PlatformKeysTest {
       KeyCode code, String text, String shifted, String held, String character, KeyCode key) {
     var translator = new KeyTranslator((_, sign) -> sign.equals(shifted));
     var event = press(code, text, held);
-    OperatingSystem.WINDOWS.simulate(
-        () -> {
-          assertThat(translator.character(event)).isEqualTo(character);
-          assertThat(translator.translate(event)).isEqualTo(key);
-        });
+    OperatingSystem.WINDOWS.simulate(() -> {
+      assertThat(translator.character(event)).isEqualTo(character);
+      assertThat(translator.translate(event)).isEqualTo(key);
+    });
   }
 
   @Test
   void macShortcutNamesAvoidReservedKeys() {
-    OperatingSystem.MAC.simulate(
-        () -> {
-          assertThat(Shortcut.of(KeyCode.F11).text()).isEqualTo("⌃⌘F");
-          assertThat(Shortcut.control(KeyCode.DIGIT3).withShift(true).text()).isEqualTo("⌃⇧3");
-        });
+    OperatingSystem.MAC.simulate(() -> {
+      assertThat(Shortcut.of(KeyCode.F11).text()).isEqualTo("⌃⌘F");
+      assertThat(Shortcut.control(KeyCode.DIGIT3).withShift(true).text()).isEqualTo("⌃⇧3");
+    });
   }
 
   @Test
   void macMenuItemsNameTheirKeyButHaveNoAccelerator() {
     var action = Action.named("x", () -> {}).withKeys(Shortcut.control(KeyCode.S));
-    OperatingSystem.MAC.simulate(
-        () -> {
-          var item = ActionMenus.item(action);
-          assertThat(item.getText()).contains("⌘S");
-          assertThat(item.getAccelerator()).isNull();
-        });
+    OperatingSystem.MAC.simulate(() -> {
+      var item = ActionMenus.item(action);
+      assertThat(item.getText()).contains("⌘S");
+      assertThat(item.getAccelerator()).isNull();
+    });
   }
 
   @Test

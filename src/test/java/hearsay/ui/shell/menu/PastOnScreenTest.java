@@ -58,9 +58,8 @@ class PastOnScreenTest {
 
     lab.click(onScrubber(0.01));
 
-    lab.until(
-        () ->
-            lab.isShown("#pastBanner") && lab.text("#livePill").equals(TIMELINE.text("live.back")));
+    lab.until(() ->
+        lab.isShown("#pastBanner") && lab.text("#livePill").equals(TIMELINE.text("live.back")));
     lab.until(() -> lab.shownValues().equals(List.of("0", "0", "0", "0", "0")));
     assertThat(lab.text("#pastWords")).matches(TIMELINE.pattern("past.at", "0:0" + ANY));
     assertThat(lab.node("#pause").isDisabled()).isFalse();
@@ -105,27 +104,25 @@ class PastOnScreenTest {
     lab.viewModel().cluster().time().pause();
     var timeline = lab.viewModel().timeline();
     var drawn = new AtomicReference<TimeScaleEvent.Scale>();
-    lab.run(
-        () ->
-            lab.node("#timeline")
-                .addEventHandler(TimeScaleEvent.DRAWN, event -> drawn.set(event.scale())));
+    lab.run(() ->
+        lab.node("#timeline")
+            .addEventHandler(TimeScaleEvent.DRAWN, event -> drawn.set(event.scale())));
     lab.click("#tab-values");
     lab.until(() -> drawn.get() != null);
     var clicked = lab.onFx(() -> lab.now().operations().recentRequests().getFirst().position());
     var millis = lab.onFx(() -> timeline.journal().entry(clicked).wallMillis());
 
-    lab.run(
-        () -> {
-          var scale = drawn.get();
-          var x =
-              scale.left()
-                  + scale.width()
-                      * (millis - scale.fromMillis())
-                      / (scale.toMillis() - scale.fromMillis());
-          lab.node("#scrubber").fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_MOVED, x, 0));
+    lab.run(() -> {
+      var scale = drawn.get();
+      var x =
+          scale.left()
+              + scale.width()
+                  * (millis - scale.fromMillis())
+                  / (scale.toMillis() - scale.fromMillis());
+      lab.node("#scrubber").fireEvent(LabOnScreen.mouse(MouseEvent.MOUSE_MOVED, x, 0));
 
-          assertThat(lab.text("#scrubberHint")).startsWith(timeline.timeText(millis) + " ");
-        });
+      assertThat(lab.text("#scrubberHint")).startsWith(timeline.timeText(millis) + " ");
+    });
   }
 
   @Test
@@ -141,11 +138,10 @@ class PastOnScreenTest {
   }
 
   private List<Bounds> places() {
-    return lab.onFx(
-        () ->
-            Stream.of("#node-n1", "#node-n4", "#pill", "#stepBack", "#playPast")
-                .map(id -> lab.node(id).localToScene(boundsOf(id)))
-                .toList());
+    return lab.onFx(() ->
+        Stream.of("#node-n1", "#node-n4", "#pill", "#stepBack", "#playPast")
+            .map(id -> lab.node(id).localToScene(boundsOf(id)))
+            .toList());
   }
 
   @Test
@@ -197,15 +193,14 @@ class PastOnScreenTest {
     var journal = lab.viewModel().cluster().journal();
 
     // More happens before the next picture, when the list has not yet moved.
-    lab.run(
-        () -> {
-          events().scrollTo(3);
-          var position = journal.latest().position();
-          lab.viewModel().operations().operate("n1", 1);
-          await()
-              .atMost(Duration.ofSeconds(60))
-              .until(() -> journal.latest().position() > position + 8);
-        });
+    lab.run(() -> {
+      events().scrollTo(3);
+      var position = journal.latest().position();
+      lab.viewModel().operations().operate("n1", 1);
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> journal.latest().position() > position + 8);
+    });
 
     lab.until(() -> events().getItems().size() > before + 8);
     assertThat(lab.onFx(this::firstRow)).isEqualTo(3);
@@ -298,13 +293,12 @@ class PastOnScreenTest {
   }
 
   private Point2D onScrubber(double fraction) {
-    return lab.onFx(
-        () -> {
-          var scrubber = lab.node("#scrubber");
-          var bounds = scrubber.getLayoutBounds();
-          return scrubber.localToScreen(
-              14 + fraction * (bounds.getWidth() - 28), bounds.getHeight() / 2);
-        });
+    return lab.onFx(() -> {
+      var scrubber = lab.node("#scrubber");
+      var bounds = scrubber.getLayoutBounds();
+      return scrubber.localToScreen(
+          14 + fraction * (bounds.getWidth() - 28), bounds.getHeight() / 2);
+    });
   }
 
   @Test
@@ -315,16 +309,14 @@ class PastOnScreenTest {
     var session = new Session(story.spread(1), List.of(), Map.of(), 0);
     lab.click("#tab-events");
 
-    lab.run(
-        () -> {
-          lab.viewModel().sessions().show(session, "long");
-          lab.viewModel().timeline().seek(9_000);
-        });
+    lab.run(() -> {
+      lab.viewModel().sessions().show(session, "long");
+      lab.viewModel().timeline().seek(9_000);
+    });
 
-    lab.until(
-        () ->
-            events().getSelectionModel().getSelectedItem() instanceof JournalEntry entry
-                && entry.position() == 8_999);
+    lab.until(() ->
+        events().getSelectionModel().getSelectedItem() instanceof JournalEntry entry
+            && entry.position() == 8_999);
   }
 
   private int firstRow() {

@@ -27,11 +27,10 @@ class ScaleWindowTest {
   void whatWasCountedIsSaidInWordsAndIsThereAgainAfterEscapeClosedTheWindow() {
     var window = lab.onFx(this::newWindow);
     var first = open(window);
-    lab.run(
-        () -> {
-          ((ChoiceBox<?>) first.lookup("#scaleEnd")).getSelectionModel().selectFirst();
-          ((Button) first.lookup("#scaleStart")).fire();
-        });
+    lab.run(() -> {
+      ((ChoiceBox<?>) first.lookup("#scaleEnd")).getSelectionModel().selectFirst();
+      ((Button) first.lookup("#scaleStart")).fire();
+    });
     lab.until(() -> words(first).matches(CHART.pattern("scale.holds", ANY, ANY) + ".*"));
 
     var escape =

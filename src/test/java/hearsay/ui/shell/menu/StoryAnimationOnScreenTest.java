@@ -45,13 +45,12 @@ class StoryAnimationOnScreenTest {
 
     lab.until(() -> Files.exists(gif));
     assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 100).hasSize(4);
-    lab.until(
-        () ->
-            model
-                .captions()
-                .currentProperty()
-                .get()
-                .text()
-                .contains(Wording.SHELL.text("export.wordless")));
+    lab.until(() ->
+        model
+            .captions()
+            .currentProperty()
+            .get()
+            .text()
+            .contains(Wording.SHELL.text("export.wordless")));
   }
 }

@@ -28,11 +28,10 @@ class PresentKeyTest {
     FxToolkit.registerPrimaryStage();
     var keys = new ArrayList<String>();
 
-    OnFx.onFx(
-        () -> {
-          system.simulate(() -> keys.addAll(presentKeys()));
-          return true;
-        });
+    OnFx.onFx(() -> {
+      system.simulate(() -> keys.addAll(presentKeys()));
+      return true;
+    });
 
     assertThat(keys).startsWith(displayed, other);
   }

@@ -59,19 +59,17 @@ class RandomPressesTest {
             directory.resolve("run.hearsay"),
             Handout.of("mine", Story.parse("rule pn; n1+1; n1>n2; n2+1"), EventLabels.LAMPORT));
     reference =
-        onFx(
-            () -> {
-              try (var window = new TestWindow(new MemoryHost(), directory)) {
-                var lectures =
-                    Stream.of(BundledLecture.values())
-                        .map(it -> "menu.course/lectures/lectures." + it.id());
-                var found =
-                    Invariants.Reference.of(new Presses(window, samples), lectures.toList());
-                window.lab.sessions().save(samples.recording(), _ -> {});
-                window.settle();
-                return found;
-              }
-            });
+        onFx(() -> {
+          try (var window = new TestWindow(new MemoryHost(), directory)) {
+            var lectures =
+                Stream.of(BundledLecture.values())
+                    .map(it -> "menu.course/lectures/lectures." + it.id());
+            var found = Invariants.Reference.of(new Presses(window, samples), lectures.toList());
+            window.lab.sessions().save(samples.recording(), _ -> {});
+            window.settle();
+            return found;
+          }
+        });
   }
 
   static Stream<List<String>> knownSequences() {
@@ -144,18 +142,17 @@ class RandomPressesTest {
   @ParameterizedTest
   @MethodSource("knownSequences")
   void knownSequenceKeepsTheInvariants(List<String> presses) throws Exception {
-    onFx(
-        () -> {
-          try (var window = newWindow(MemoryHost::new)) {
-            var user = new Presses(window, samples);
-            var invariants = new Invariants(user, reference);
-            for (var press : presses) {
-              assertThat(user.find(press)).as(press).isPresent();
-              invariants.press(press);
-            }
-            return true;
-          }
-        });
+    onFx(() -> {
+      try (var window = newWindow(MemoryHost::new)) {
+        var user = new Presses(window, samples);
+        var invariants = new Invariants(user, reference);
+        for (var press : presses) {
+          assertThat(user.find(press)).as(press).isPresent();
+          invariants.press(press);
+        }
+        return true;
+      }
+    });
   }
 
   /// Without this, the invariant of [Screens] could hold because it sees no answer at all.
@@ -239,22 +236,21 @@ class RandomPressesTest {
   /// Plays a sequence in a new window, and returns its failure. JavaFX hands what a listener throws
   /// to the thread's handler.
   private static Optional<Throwable> play(Supplier<Host> host, Sequence sequence) throws Exception {
-    return onFx(
-        () -> {
-          var failures = new ArrayList<Throwable>();
-          var thread = Thread.currentThread();
-          var handler = thread.getUncaughtExceptionHandler();
-          thread.setUncaughtExceptionHandler((_, thrown) -> failures.add(thrown));
-          try (var window = newWindow(host)) {
-            var user = new Presses(window, samples);
-            sequence.press(user, new Invariants(user, reference));
-          } catch (AssertionError | RuntimeException thrown) {
-            failures.add(thrown);
-          } finally {
-            thread.setUncaughtExceptionHandler(handler);
-          }
-          return failures.stream().findFirst();
-        });
+    return onFx(() -> {
+      var failures = new ArrayList<Throwable>();
+      var thread = Thread.currentThread();
+      var handler = thread.getUncaughtExceptionHandler();
+      thread.setUncaughtExceptionHandler((_, thrown) -> failures.add(thrown));
+      try (var window = newWindow(host)) {
+        var user = new Presses(window, samples);
+        sequence.press(user, new Invariants(user, reference));
+      } catch (AssertionError | RuntimeException thrown) {
+        failures.add(thrown);
+      } finally {
+        thread.setUncaughtExceptionHandler(handler);
+      }
+      return failures.stream().findFirst();
+    });
   }
 
   private static TestWindow newWindow(Supplier<Host> host) throws IOException {

@@ -27,13 +27,12 @@ class SystemDesktopTest {
     FxToolkit.registerPrimaryStage();
     desktop = OnFx.onFx(Desktop::none);
     window =
-        OnFx.onFx(
-            () -> {
-              var stage = new Stage();
-              Desktop.setBounds(stage, SCREEN_WITH_FRAME);
-              stage.fullScreenProperty().subscribe((_, isFull) -> fullScreenChanges.add(isFull));
-              return stage;
-            });
+        OnFx.onFx(() -> {
+          var stage = new Stage();
+          Desktop.setBounds(stage, SCREEN_WITH_FRAME);
+          stage.fullScreenProperty().subscribe((_, isFull) -> fullScreenChanges.add(isFull));
+          return stage;
+        });
     fill(SCREEN);
   }
 
@@ -53,11 +52,10 @@ class SystemDesktopTest {
   }
 
   private void fill(Rectangle2D screen) throws Exception {
-    OnFx.onFx(
-        () -> {
-          desktop.fill(window, screen);
-          return true;
-        });
+    OnFx.onFx(() -> {
+      desktop.fill(window, screen);
+      return true;
+    });
     await().until(() -> !OnFx.onFx(desktop::isMoving));
   }
 }

@@ -37,15 +37,11 @@ class SystemLooksOnScreenTest {
     var opacities = new CopyOnWriteArrayList<Number>();
     var places = new CopyOnWriteArrayList<Number>();
     lab.center("n2");
-    lab.run(
-        () -> {
-          lab.viewModel().appearance().followMotion(true);
-          lab.node("#node-n2")
-              .getParent()
-              .opacityProperty()
-              .subscribe((_, now) -> opacities.add(now));
-          lab.node("#node-n2").layoutXProperty().subscribe((_, now) -> places.add(now));
-        });
+    lab.run(() -> {
+      lab.viewModel().appearance().followMotion(true);
+      lab.node("#node-n2").getParent().opacityProperty().subscribe((_, now) -> opacities.add(now));
+      lab.node("#node-n2").layoutXProperty().subscribe((_, now) -> places.add(now));
+    });
 
     lab.run(() -> lab.viewModel().nodes().remove("n5"));
 

@@ -340,15 +340,14 @@ class RuleCheckTest {
     var caller = Thread.currentThread();
     var once = new AtomicBoolean();
 
-    assertThatThrownBy(
-            () ->
-                CHECK.check(
-                    rule,
-                    _ -> {
-                      if (!once.getAndSet(true)) {
-                        caller.interrupt();
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            CHECK.check(
+                rule,
+                _ -> {
+                  if (!once.getAndSet(true)) {
+                    caller.interrupt();
+                  }
+                }))
         .isInstanceOf(InterruptedException.class);
   }
 }

@@ -63,13 +63,9 @@ public record LinkClaim(
     var brief = TEXTS.get(countKey, count);
     return isBrief
         ? brief
-        : pair.map(
-                it ->
-                    TEXTS.get(
-                        pairKey,
-                        count,
-                        NodeNames.printable(it.from()),
-                        NodeNames.printable(it.to())))
+        : pair.map(it ->
+                TEXTS.get(
+                    pairKey, count, NodeNames.printable(it.from()), NodeNames.printable(it.to())))
             .orElseGet(() -> TEXTS.get("tcp.each", brief));
   }
 

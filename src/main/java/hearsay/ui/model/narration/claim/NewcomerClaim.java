@@ -63,9 +63,8 @@ public sealed interface NewcomerClaim extends Claim {
         .recent()
         .introduced()
         .filter(node -> now.node(node).isPresent() && !now.awaitsPeers(node))
-        .map(
-            node ->
-                new Introduced(node, now.runsAntiEntropy() && situation.isBehindItsPeers(node)));
+        .map(node ->
+            new Introduced(node, now.runsAntiEntropy() && situation.isBehindItsPeers(node)));
   }
 
   @Override

@@ -281,12 +281,11 @@ public record VerdictText(Kind kind, String text, String detail, List<Link> heal
   public static String byNodeText(Map<String, Tally> operations) {
     return NodeNames.joinTruncated(
         operations.entrySet().stream()
-            .map(
-                entry ->
-                    TEXTS.get(
-                        "verdict.lost.of",
-                        NodeNames.signed(entry.getValue()),
-                        NodeNames.printable(entry.getKey())))
+            .map(entry ->
+                TEXTS.get(
+                    "verdict.lost.of",
+                    NodeNames.signed(entry.getValue()),
+                    NodeNames.printable(entry.getKey())))
             .toList());
   }
 }

@@ -45,13 +45,12 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
     return index
         .clocks(filter)
         .map(clocks -> new ClockText(index, clocks, kind == EventLabels.VECTOR))
-        .map(
-            text ->
-                text.describeLatest(
-                    now.position(),
-                    isBlank,
-                    kind.isClock() ? Role.REPLACES_DATA : Role.HIDES_DATA,
-                    isRoutine));
+        .map(text ->
+            text.describeLatest(
+                now.position(),
+                isBlank,
+                kind.isClock() ? Role.REPLACES_DATA : Role.HIDES_DATA,
+                isRoutine));
   }
 
   /// Describes the last event before `now` for a diagram that has no labels, and so no values.
@@ -90,13 +89,11 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
         .flatMap(clocks -> clocks.lastBefore(now.position()))
         .map(Stamped::event)
         .filter(event -> event.mark() == null || event.mark().kind() != NodeMark.Kind.LOCAL)
-        .map(
-            event -> {
-              var label = new LabelText(index, filter, EventLabels.VERSION).of(event).getFirst();
-              var words = new Words(TEXTS.get("clock.version", index.title(event.node()), label));
-              return new LabelledEvent(
-                  event.last(), words, words, words, "", Role.ADDS_TO_DATA, false);
-            });
+        .map(event -> {
+          var label = new LabelText(index, filter, EventLabels.VERSION).of(event).getFirst();
+          var words = new Words(TEXTS.get("clock.version", index.title(event.node()), label));
+          return new LabelledEvent(event.last(), words, words, words, "", Role.ADDS_TO_DATA, false);
+        });
   }
 
   private LabelledEvent describeLatest(

@@ -56,10 +56,9 @@ public final class ShownDiagram {
         Bindings.createObjectBinding(() -> fixed.getValue().orElse(chosen.get()), fixed, chosen);
     // A lesson that chooses the labels also decides whether they are blank.
     Stream.of(labels, fixed.map(Optional::isPresent), boxes.openProperty())
-        .forEach(
-            it ->
-                it.subscribe(
-                    _ -> blank.set(labels.getValue() == EventLabels.BOXES || hasMarkedBoxes())));
+        .forEach(it ->
+            it.subscribe(
+                _ -> blank.set(labels.getValue() == EventLabels.BOXES || hasMarkedBoxes())));
   }
 
   /// A lesson's marked boxes take the place of the labels that they were about.

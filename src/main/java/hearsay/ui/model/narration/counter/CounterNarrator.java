@@ -47,10 +47,8 @@ public final class CounterNarrator implements DataNarrator {
             .recovery()
             .table()
             .flatMap(table -> MergeText.headline(table, now))
-            .map(
-                text ->
-                    new CounterClaim.Merged(
-                        RuleValue.number(now.running().getFirst().state()), text));
+            .map(text ->
+                new CounterClaim.Merged(RuleValue.number(now.running().getFirst().state()), text));
   }
 
   @Override
@@ -126,10 +124,9 @@ public final class CounterNarrator implements DataNarrator {
   private Optional<Claim> delivered() {
     return situation
         .arrival()
-        .flatMap(
-            it ->
-                MergeText.narrate(it.delivery(), it.message(), now)
-                    .map(text -> new CounterClaim.Arrival(it.delivery(), text)));
+        .flatMap(it ->
+            MergeText.narrate(it.delivery(), it.message(), now)
+                .map(text -> new CounterClaim.Arrival(it.delivery(), text)));
   }
 
   private UpdateSummary spread() {

@@ -61,10 +61,9 @@ public final class CustomNarrator implements DataNarrator {
   }
 
   private Optional<Claim> evidence() {
-    return defect.map(
-        it ->
-            new CustomClaim.Evidence(
-                it, new UpdateSummary(audit.evidence(it).getFirst(), audit.witnesses())));
+    return defect.map(it ->
+        new CustomClaim.Evidence(
+            it, new UpdateSummary(audit.evidence(it).getFirst(), audit.witnesses())));
   }
 
   private Optional<Claim> allRight() {

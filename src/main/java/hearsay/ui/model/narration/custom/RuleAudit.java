@@ -50,13 +50,12 @@ final class RuleAudit {
     readings =
         now.running().stream()
             .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
-            .map(
-                node ->
-                    new Reading(
-                        node.name(),
-                        node.state(),
-                        RuleValue.shown(node.state()),
-                        RuleValue.expected(node.state(), now)))
+            .map(node ->
+                new Reading(
+                    node.name(),
+                    node.state(),
+                    RuleValue.shown(node.state()),
+                    RuleValue.expected(node.state(), now)))
             .toList();
   }
 
@@ -74,10 +73,9 @@ final class RuleAudit {
     return nodes.stream()
         .findFirst()
         .map(faults::get)
-        .map(
-            reason ->
-                new CustomClaim.Fault(
-                    nodes.stream().filter(it -> reason.equals(faults.get(it))).toList(), reason));
+        .map(reason ->
+            new CustomClaim.Fault(
+                nodes.stream().filter(it -> reason.equals(faults.get(it))).toList(), reason));
   }
 
   private Optional<Defect> diverged(boolean inValue) {
@@ -99,15 +97,14 @@ final class RuleAudit {
     return readings.stream()
         .filter(Reading::isWrong)
         .findFirst()
-        .map(
-            wrong -> {
-              var nodes = withSameUpdates(wrong);
-              return nodes.size() > 1
-                      && nodes.size() == readings.size()
-                      && wrong.expected().equals(RuleValue.ofAllUpdates(now))
-                  ? new CustomClaim.AllWrong(wrong.shown(), wrong.expected())
-                  : new CustomClaim.SomeWrong(nodes, wrong.shown(), wrong.expected());
-            });
+        .map(wrong -> {
+          var nodes = withSameUpdates(wrong);
+          return nodes.size() > 1
+                  && nodes.size() == readings.size()
+                  && wrong.expected().equals(RuleValue.ofAllUpdates(now))
+              ? new CustomClaim.AllWrong(wrong.shown(), wrong.expected())
+              : new CustomClaim.SomeWrong(nodes, wrong.shown(), wrong.expected());
+        });
   }
 
   private List<String> withSameUpdates(Reading reading) {

@@ -83,9 +83,8 @@ public final class InsideNarrator {
     return situation
         .restart()
         .filter(_ -> !now.environment().isAmnesiac())
-        .map(
-            it ->
-                Words.of(restarted(it), afterRestart(catchUp.orElseGet(() -> standing(it.node())))))
+        .map(it ->
+            Words.of(restarted(it), afterRestart(catchUp.orElseGet(() -> standing(it.node())))))
         .or(this::crash);
   }
 
@@ -94,11 +93,10 @@ public final class InsideNarrator {
     return situation
         .down()
         .filter(it -> !it.isFailure() && now.down().stream().noneMatch(NodeSnapshot::isLogDamaged))
-        .map(
-            it ->
-                Words.of(
-                    new InsideClaim.Crashed(it.affected()),
-                    new InsideClaim.Remains(it.affected().size(), isLogged)));
+        .map(it ->
+            Words.of(
+                new InsideClaim.Crashed(it.affected()),
+                new InsideClaim.Remains(it.affected().size(), isLogged)));
   }
 
   private Claim restarted(JournalEvent.NodeStarted back) {
@@ -193,11 +191,10 @@ public final class InsideNarrator {
       case Message message ->
           MergeText.narrate(delivery, message, now)
               .<Claim>map(text -> new CounterClaim.Arrival(delivery, text))
-              .or(
-                  () ->
-                      when(
-                          delivery.reception() == Reception.KNEW,
-                          new Unchanged(delivery, Unchanged.Why.NOTHING_NEW)));
+              .or(() ->
+                  when(
+                      delivery.reception() == Reception.KNEW,
+                      new Unchanged(delivery, Unchanged.Why.NOTHING_NEW)));
     };
   }
 
@@ -214,13 +211,12 @@ public final class InsideNarrator {
   private Optional<ManualClaim.Waits> waits(Exchange exchange) {
     return Optional.ofNullable(now.flights().get(exchange.last().frame()))
         .map(InFlightMessage::name)
-        .map(
-            name ->
-                new ManualClaim.Waits(
-                    name,
-                    now.waiting().stream()
-                        .filter(it -> name.equals(it.name()))
-                        .map(it -> it.link().to())
-                        .toList()));
+        .map(name ->
+            new ManualClaim.Waits(
+                name,
+                now.waiting().stream()
+                    .filter(it -> name.equals(it.name()))
+                    .map(it -> it.link().to())
+                    .toList()));
   }
 }

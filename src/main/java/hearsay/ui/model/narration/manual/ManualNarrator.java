@@ -213,14 +213,13 @@ public final class ManualNarrator {
     return chosen.stream()
         .findFirst()
         .map(InFlightMessage::name)
-        .map(
-            name ->
-                new ManualClaim.Waits(
-                    name,
-                    NodeNames.sorted(
-                        chosen.stream()
-                            .filter(it -> name.equals(it.name()))
-                            .map(it -> it.link().to())
-                            .toList())));
+        .map(name ->
+            new ManualClaim.Waits(
+                name,
+                NodeNames.sorted(
+                    chosen.stream()
+                        .filter(it -> name.equals(it.name()))
+                        .map(it -> it.link().to())
+                        .toList())));
   }
 }

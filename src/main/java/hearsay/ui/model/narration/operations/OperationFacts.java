@@ -67,20 +67,18 @@ public record OperationFacts(Broadcasts broadcasts) {
     return first(delivered)
         .flatMap(it -> repeated(node, it))
         .or(() -> first(Handlings.of(delivery, Outcome.BUFFERED)).flatMap(it -> holds(node, it)))
-        .or(
-            () ->
-                first(Handlings.of(delivery, Outcome.DISCARDED))
-                    .map(it -> new OperationClaim.Discarded(node.name(), named(it))));
+        .or(() ->
+            first(Handlings.of(delivery, Outcome.DISCARDED))
+                .map(it -> new OperationClaim.Discarded(node.name(), named(it))));
   }
 
   /// Returns the node's oldest effect before its cause, with the oldest cause that it lacks.
   Optional<OperationClaim> premature(NodeSnapshot node) {
     return Anomalies.effectsBeforeCauses(now(), node, List.of())
         .findFirst()
-        .map(
-            it ->
-                new OperationClaim.Premature(
-                    node.name(), oldest(it.effect().itself()), oldest(it.causes())));
+        .map(it ->
+            new OperationClaim.Premature(
+                node.name(), oldest(it.effect().itself()), oldest(it.causes())));
   }
 
   private Named oldest(UpdateSet operations) {
@@ -125,14 +123,13 @@ public record OperationFacts(Broadcasts broadcasts) {
             ? Optional.<StampedOperation>empty()
             : awaited.stream().filter(it -> !obtainable.contains(it)).findFirst();
     return lost.or(() -> first(awaited))
-        .map(
-            cause ->
-                new OperationClaim.Holds(
-                    node.name(),
-                    named(held),
-                    named(cause),
-                    awaited.size() - 1,
-                    lost.isPresent() ? Prospect.LOST : prospect(cause, node)));
+        .map(cause ->
+            new OperationClaim.Holds(
+                node.name(),
+                named(held),
+                named(cause),
+                awaited.size() - 1,
+                lost.isPresent() ? Prospect.LOST : prospect(cause, node)));
   }
 
   private Prospect prospect(StampedOperation awaited, NodeSnapshot node) {

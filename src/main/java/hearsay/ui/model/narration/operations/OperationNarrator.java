@@ -59,16 +59,14 @@ public record OperationNarrator(StatusInput situation, OperationFacts facts, Dat
     var isOpen = isSpreading || verdict() instanceof Verdict.Miscounted;
     return handled
         .filter(it -> it instanceof OperationClaim.Repeated)
-        .or(
-            () ->
-                situation
-                    .arrival()
-                    .flatMap(it -> situation.now().node(it.receiver()).flatMap(facts::premature)))
+        .or(() ->
+            situation
+                .arrival()
+                .flatMap(it -> situation.now().node(it.receiver()).flatMap(facts::premature)))
         .filter(_ -> isOpen)
-        .or(
-            () ->
-                handled.filter(
-                    it -> isOpen || (it.kind() == Kind.REDUNDANT && verdict().isConverged())));
+        .or(() ->
+            handled.filter(
+                it -> isOpen || (it.kind() == Kind.REDUNDANT && verdict().isConverged())));
   }
 
   /// Gives the reason for the headline, after what else the step did.

@@ -25,11 +25,10 @@ public record CostText(String text) {
     if (spread.receipts().size() == 1
         || spread.isPartlyUnseen()
         || now.nodes().values().stream()
-            .anyMatch(
-                node ->
-                    !node.isDown()
-                        && !node.isExternal()
-                        && !spread.receipts().containsKey(node.name()))) {
+            .anyMatch(node ->
+                !node.isDown()
+                    && !node.isExternal()
+                    && !spread.receipts().containsKey(node.name()))) {
       return NONE;
     }
     var receipts = spread.receipts().values();

@@ -61,9 +61,8 @@ final class Forwarding {
             .filter(it -> it.link().from().equals(spread.origin()))
             .filter(it -> now.link(it.link()).filter(Forwarding::isFlawless).isPresent())
             .filter(it -> now.wouldChangeReceiver(it) && !isSilent())
-            .filter(
-                it ->
-                    linksToUnserved(it.link().to()).anyMatch(out -> willPush(out, it.dueNanos()))),
+            .filter(it ->
+                linksToUnserved(it.link().to()).anyMatch(out -> willPush(out, it.dueNanos()))),
         Link::to);
   }
 
@@ -108,10 +107,9 @@ final class Forwarding {
         .flatMap(it -> it.peers().entrySet().stream())
         .filter(peer -> peer.getValue() == PeerState.ACTIVE)
         .flatMap(peer -> now.link(new Link(peer.getKey(), node)).stream())
-        .anyMatch(
-            in ->
-                in.faults().isSevered()
-                    || now.node(in.link().from()).filter(NodeSnapshot::isDown).isPresent());
+        .anyMatch(in ->
+            in.faults().isSevered()
+                || now.node(in.link().from()).filter(NodeSnapshot::isDown).isPresent());
   }
 
   /// Traffic between external nodes cannot be observed, so they may serve any node.
@@ -152,11 +150,10 @@ final class Forwarding {
   /// Whether a node that gets the update at a cluster time may push it to an unserved node.
   private boolean mayServe(String sender, long atNanos) {
     return linksToUnserved(sender)
-        .anyMatch(
-            out ->
-                isEager(out).orElse(true)
-                    || replies(out, atNanos)
-                        .anyMatch(it -> it instanceof Message.Graft(var ids) && has(ids)));
+        .anyMatch(out ->
+            isEager(out).orElse(true)
+                || replies(out, atNanos)
+                    .anyMatch(it -> it instanceof Message.Graft(var ids) && has(ids)));
   }
 
   /// Returns whether the link is in the update's broadcast tree; empty if the journal cannot tell.

@@ -152,10 +152,9 @@ public final class SpreadNarrator {
     }
     var ofLosers =
         updates.stream()
-            .filter(
-                spread ->
-                    now.node(spread.origin()).stream()
-                        .anyMatch(node -> node.lost().covers(spread.amount())))
+            .filter(spread ->
+                now.node(spread.origin()).stream()
+                    .anyMatch(node -> node.lost().covers(spread.amount())))
             .toList();
     if (ofLosers.isEmpty()) {
       return ofLosers;

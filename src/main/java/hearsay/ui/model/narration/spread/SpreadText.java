@@ -99,10 +99,9 @@ final class SpreadText {
             .map(group -> group.index())
             .collect(Collectors.toSet());
     return groups.stream()
-        .filter(
-            group ->
-                sources.contains(group.index())
-                    || group.reachableFrom().stream().anyMatch(sources::contains))
+        .filter(group ->
+            sources.contains(group.index())
+                || group.reachableFrom().stream().anyMatch(sources::contains))
         .flatMap(group -> group.members().stream())
         .collect(Collectors.toSet());
   }
@@ -275,11 +274,10 @@ final class SpreadText {
     var totals = PnOperations.totals(spread.operation());
     return received.contains(node)
         || now.external().holders().stream()
-            .anyMatch(
-                it ->
-                    it.name().equals(node)
-                        && !totals.isEmpty()
-                        && PnOperations.of(it.state()).covers(totals));
+            .anyMatch(it ->
+                it.name().equals(node)
+                    && !totals.isEmpty()
+                    && PnOperations.of(it.state()).covers(totals));
   }
 
   /// Whether a node mistakes the update for a duplicate, because the originating node lost its

@@ -53,14 +53,13 @@ final class Compilation extends ForwardingJavaFileManager<StandardJavaFileManage
 
   private Compilation(StandardJavaFileManager standard, Map<String, String> settings) {
     super(standard);
-    settings.forEach(
-        (field, path) -> {
-          if (field.startsWith(HELPER_FIELD)) {
-            var type = field.substring(HELPER_FIELD.length());
-            Text text = () -> TextFile.read(Path.of(path), Sources.MAX_FILE_BYTES).text();
-            helpers.add(new Source(settings.getOrDefault("name:" + type, type), type, text));
-          }
-        });
+    settings.forEach((field, path) -> {
+      if (field.startsWith(HELPER_FIELD)) {
+        var type = field.substring(HELPER_FIELD.length());
+        Text text = () -> TextFile.read(Path.of(path), Sources.MAX_FILE_BYTES).text();
+        helpers.add(new Source(settings.getOrDefault("name:" + type, type), type, text));
+      }
+    });
     // For the compiler, a package exists if it lists a class.
     new StringTokenizer(settings.getOrDefault("packages", ""))
         .asIterator()

@@ -29,11 +29,10 @@ final class JsonLines {
 
   static String write(Map<String, Object> reply) {
     var line = new StringBuilder();
-    reply.forEach(
-        (name, value) -> {
-          line.append(line.isEmpty() ? "{\"" : ",\"").append(name).append("\":");
-          append(line, value);
-        });
+    reply.forEach((name, value) -> {
+      line.append(line.isEmpty() ? "{\"" : ",\"").append(name).append("\":");
+      append(line, value);
+    });
     return line.append('}').toString();
   }
 

@@ -74,13 +74,11 @@ final class RuleLoader extends ClassLoader {
       return bytes;
     }
     var own =
-        ClassHierarchyResolver.ofResourceParsing(
-            type -> {
-              var descriptor = type.descriptorString();
-              var file =
-                  files.get(descriptor.substring(1, descriptor.length() - 1).replace('/', '.'));
-              return file == null ? null : new ByteArrayInputStream(file);
-            });
+        ClassHierarchyResolver.ofResourceParsing(type -> {
+          var descriptor = type.descriptorString();
+          var file = files.get(descriptor.substring(1, descriptor.length() - 1).replace('/', '.'));
+          return file == null ? null : new ByteArrayInputStream(file);
+        });
     var resolver = own.orElse(ClassHierarchyResolver.defaultResolver());
     var format = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
     var model = format.parse(bytes);

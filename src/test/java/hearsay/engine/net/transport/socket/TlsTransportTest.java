@@ -105,15 +105,13 @@ class TlsTransportTest extends TransportContract {
 
   /// What a node sends to the peer, and then both to be asked why nothing came of it.
   private void refuses(TcpTransport from, TcpTransport to, String dialled, String listened) {
-    eventually(
-        () -> {
-          from.send(to.address(), message(1));
-          assertThat(recorder.all(Unreachable.class))
-              .anyMatch(
-                  event -> event.peer().equals(to.address()) && event.reason().contains(dialled));
-          assertThat(recorder.all(Rejected.class))
-              .anyMatch(event -> (event.rule() + ": " + event.text()).contains(listened));
-        });
+    eventually(() -> {
+      from.send(to.address(), message(1));
+      assertThat(recorder.all(Unreachable.class))
+          .anyMatch(event -> event.peer().equals(to.address()) && event.reason().contains(dialled));
+      assertThat(recorder.all(Rejected.class))
+          .anyMatch(event -> (event.rule() + ": " + event.text()).contains(listened));
+    });
     assertThat(recorder.delivered()).isEmpty();
   }
 
@@ -165,12 +163,11 @@ class TlsTransportTest extends TransportContract {
     eventually(() -> assertThat(recorder.delivered()).containsExactly(message(1)));
     liar.send(node.address(), message(2));
 
-    eventually(
-        () ->
-            assertThat(recorder.all(Rejected.class))
-                .singleElement()
-                .matches(event -> event.rule().equals("TLS_NAME"))
-                .matches(event -> event.text().contains("stands for lab7, not for lab8:")));
+    eventually(() ->
+        assertThat(recorder.all(Rejected.class))
+            .singleElement()
+            .matches(event -> event.rule().equals("TLS_NAME"))
+            .matches(event -> event.text().contains("stands for lab7, not for lab8:")));
     assertThat(recorder.delivered()).containsExactly(message(1));
   }
 
@@ -182,11 +179,10 @@ class TlsTransportTest extends TransportContract {
           .isInstanceOf(TlsRejectedException.class)
           .hasMessage("its certificate stands for lab7, not for lab8");
     }
-    eventually(
-        () ->
-            assertThat(recorder.all(Rejected.class))
-                .singleElement()
-                .matches(event -> event.rule().equals("TLS_BY_PEER")));
+    eventually(() ->
+        assertThat(recorder.all(Rejected.class))
+            .singleElement()
+            .matches(event -> event.rule().equals("TLS_BY_PEER")));
   }
 
   @Test
@@ -200,16 +196,13 @@ class TlsTransportTest extends TransportContract {
     eventually(() -> assertThat(recorder.delivered()).hasSize(1));
     TestAuthority.replace(files, authority.files("a"));
 
-    eventually(
-        () -> {
-          one.send(other.address(), message(2));
-          assertThat(recorder.count(Dialled.class)).isEqualTo(2);
-        });
+    eventually(() -> {
+      one.send(other.address(), message(2));
+      assertThat(recorder.count(Dialled.class)).isEqualTo(2);
+    });
 
-    eventually(
-        () ->
-            assertThat(recorder.count(Delivered.class))
-                .isEqualTo(recorder.count(Recorder.Sent.class)));
+    eventually(() ->
+        assertThat(recorder.count(Delivered.class)).isEqualTo(recorder.count(Recorder.Sent.class)));
   }
 
   @Test
