@@ -169,6 +169,8 @@
         <version>3.16.0</version>
         <configuration>
           <fork>true</fork>
+          <!-- Without JAVA_HOME, the plugin would take any javac on the PATH. -->
+          <executable>${java.home}/bin/javac</executable>
           <compilerArgs>
             <arg>${hearsay.windowClass}</arg>
             <!-- The charset of the argument file; see configure.bsh. -->
