@@ -67,7 +67,7 @@ public final class MessageSplitter {
     for (int from = 0; from < size; from += pageSize) {
       pages.add(cut.part(from, Math.min(from + pageSize, size)));
     }
-    return pages;
+    return List.copyOf(pages);
   }
 
   private static PnCounter part(PnCounter entries, int from, int to) {

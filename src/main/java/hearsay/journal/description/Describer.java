@@ -48,7 +48,7 @@ record Describer(Replicas replicas, boolean isAligned) {
     }
     var rows = new ArrayList<>(buffer(all.buffer(node)));
     rows.add(Row.text(bufferNote(node, all)));
-    return rows;
+    return List.copyOf(rows);
   }
 
   List<Row> state(ReplicaState state) {

@@ -12,6 +12,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -114,7 +115,7 @@ public final class Replicas {
         indexes.put(sorted.get(i), i);
       }
     }
-    return indexes;
+    return Collections.unmodifiableMap(indexes);
   }
 
   /// Returns a node's colour index, which is less than [#COLOURS]. It depends only on the display

@@ -220,7 +220,7 @@ final class ShivizTrace {
         }
         clock.put(entry.getKey(), entry.getValue().longValue());
       }
-      return clock;
+      return Collections.unmodifiableMap(clock);
     } catch (JacksonException e) {
       return text.contains("\\\"") && !text.contains("\\\\\"")
           ? clock(text.replace("\\\"", "\""))

@@ -149,7 +149,7 @@ public final class LandingFinder {
           .map(node -> forecasts.computeIfAbsent(node.name(), _ -> new Forecast(now, node)))
           .ifPresent(it -> landings.add(it.next(flight, ties.contains(flight.frame()))));
     }
-    return landings;
+    return List.copyOf(landings);
   }
 
   /// No end of these messages is reported, so there is only the snapshot's estimate.

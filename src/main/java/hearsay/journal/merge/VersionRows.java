@@ -129,7 +129,7 @@ final class VersionRows {
       var text = merge.before().names().name(node) + " " + NodeNames.signed(tally);
       cells.add(cell(text, fate, Replicas.colour(node)));
     });
-    return cells;
+    return List.copyOf(cells);
   }
 
   private static Cell cell(String updates, Fate fate, int colour) {

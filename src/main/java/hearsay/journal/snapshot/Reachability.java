@@ -234,7 +234,7 @@ public final class Reachability {
       open.andNot(members);
       found.add(new Reach(members, reached));
     }
-    return found;
+    return List.copyOf(found);
   }
 
   private BitSet reach(BitSet[] rows, int start) {

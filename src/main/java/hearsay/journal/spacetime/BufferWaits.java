@@ -83,7 +83,7 @@ public final class BufferWaits {
         begin(mark);
       }
     }
-    return marks;
+    return List.copyOf(marks);
   }
 
   /// Returns the entry that an arrival would have had if it had ended after these handlings.

@@ -101,7 +101,7 @@ record StateSections(ClusterSnapshot snapshot, Replicas replicas) {
       sections.add(state(RULE.get("after.merge", receiver), merge.after()));
       sections.add(Section.of("", new Row.Text(effect(merge, sent), Tone.PLAIN), history, news));
     }
-    return sections;
+    return List.copyOf(sections);
   }
 
   private String effect(JournalEvent.FrameDelivered merge, WholeState sent) {

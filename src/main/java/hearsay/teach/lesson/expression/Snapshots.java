@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The input of an expression: the current cluster snapshot and those saved by `remember`.
+/// The input of an expression: the current cluster snapshot and those that a lesson has remembered.
 ///
 /// @param journal the journal that led to `now`; without it, conditions on history are false
 public record Snapshots(

@@ -12,7 +12,7 @@ final class PageJson {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  /// Stores many objects that have the same fields, with each field's name only once. `objectsOf`
+  /// Stores many objects that have the same fields, with each field's name only once. `objectsOf()`
   /// in `data.js` restores them.
   static ObjectNode table(Stream<ObjectNode> objects) {
     var table = object();

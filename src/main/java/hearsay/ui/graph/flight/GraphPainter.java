@@ -23,7 +23,7 @@ public final class GraphPainter {
   private final EffectPainter effectPainter;
   private final HighlightPainter highlightPainter;
   private final LandingStage stage;
-  private final Map<Token, Optional<Motion>> motions = new IdentityHashMap<>();
+  private final IdentityHashMap<Token, Optional<Motion>> motions = new IdentityHashMap<>();
 
   public GraphPainter(LandingStage stage, boolean isMotionReduced) {
     var palette = stage.palette();

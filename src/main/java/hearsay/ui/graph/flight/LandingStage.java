@@ -59,7 +59,7 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
     }
     double back = pushed / Math.max(1, row.size());
     if (row.isEmpty()) {
-      return row;
+      return List.copyOf(row);
     }
     var first = row.getFirst();
     var whole =

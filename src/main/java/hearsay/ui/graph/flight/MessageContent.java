@@ -118,7 +118,7 @@ public record MessageContent(List<Cell> cells, Form form) {
     if (lines.isEmpty() || lines.getFirst().figure().isEmpty()) {
       lines.addFirst(bold(description.value()));
     }
-    return lines;
+    return List.copyOf(lines);
   }
 
   private static List<Cell> lines(Row row) {

@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +42,7 @@ public enum SideQuorum {
               .summaryStatistics();
       sides.put(side.index(), of(reach.getMin(), reach.getMax(), w, r));
     }
-    return sides;
+    return Collections.unmodifiableMap(sides);
   }
 
   private static SideQuorum of(long leastReach, long mostReach, int w, int r) {

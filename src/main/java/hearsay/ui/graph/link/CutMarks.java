@@ -7,6 +7,7 @@ import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ final class CutMarks {
         taken.add(mark);
       }
     }
-    return marks;
+    return Collections.unmodifiableMap(marks);
   }
 
   private static double diameter(CardMetrics metrics) {

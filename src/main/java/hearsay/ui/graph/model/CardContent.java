@@ -69,7 +69,7 @@ public record CardContent(
     }
     var notes = new ArrayList<>(all.subList(0, max - 1));
     notes.add(Row.text(CART.get(max == 1 ? "siblings" : "siblings.more", all.size() - max + 1)));
-    return notes;
+    return List.copyOf(notes);
   }
 
   private static Row note(Row row, String text) {

@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.snapshot.SpreadCurve;
 import hearsay.journal.verdict.Settling;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public final class Shades {
         shades.put(node.name(), Shade.of(round, curve));
       }
     }
-    return shades;
+    return Collections.unmodifiableMap(shades);
   }
 
   /// Notes the round of each node's last change, which is the one that brought it up to date.

@@ -11,6 +11,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +61,7 @@ public record Slice(int colour, double from, double to) {
       }
       pies.put(states.get(state).hash(), List.copyOf(pie));
     }
-    return pies;
+    return Collections.unmodifiableMap(pies);
   }
 
   /// Lays the slices of a pie out in a bar.

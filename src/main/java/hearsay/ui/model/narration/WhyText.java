@@ -216,7 +216,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
       var isSure = bug != InjectedBug.SUMS && bug != InjectedBug.CLOCK;
       causes.add(TEXTS.get(isSure ? "why.crash" : "why.crash.perhaps"));
     }
-    return causes;
+    return List.copyOf(causes);
   }
 
   private static Optional<String> remedy(Verdict.Partitioned cut, ClusterSnapshot snapshot) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +72,7 @@ public final class WorkFolder implements WorkStore {
     try (var all = Files.newDirectoryStream(folder, "*" + WorkLog.EXTENSION)) {
       var files = new HashSet<Path>();
       all.forEach(files::add);
-      return files;
+      return Collections.unmodifiableSet(files);
     }
   }
 

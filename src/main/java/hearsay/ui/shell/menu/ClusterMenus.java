@@ -206,7 +206,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
               .checkedIf(() -> order.rule() == choice.ruleProperty().get()));
     }
 
-    return entries;
+    return List.copyOf(entries);
   }
 
   boolean showsBug() {
@@ -278,7 +278,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
       entries.add(SEPARATOR);
       entries.add(Action.of("mistake.mend", this::removeBug));
     }
-    return entries;
+    return List.copyOf(entries);
   }
 
   private List<Action> bugs() {

@@ -48,7 +48,7 @@ record ComparisonMenu(LabViewModel lab, ClusterMenus cluster) {
     if (!bugs.isEmpty()) {
       entries.add(ActionGroup.dynamic("twin.bugs", () -> bugs));
     }
-    return entries;
+    return List.copyOf(entries);
   }
 
   private static String race(GossipMode own, GossipMode other) {

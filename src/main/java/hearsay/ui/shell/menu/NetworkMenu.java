@@ -161,7 +161,7 @@ record NetworkMenu(
     if (actions.size() > MAX_LINKS) {
       actions.set(MAX_LINKS, Action.of("link.more", () -> {}).enabledIf(() -> false));
     }
-    return actions;
+    return List.copyOf(actions);
   }
 
   private List<Action> topologies() {

@@ -256,7 +256,7 @@ public final class DiagramLayout {
       }
     }
     if (!isDetailed || plot.spacing().isEven()) {
-      return others;
+      return List.copyOf(others);
     }
     others.forEach(it -> layout.fill(plan.slots().of(it.mark()), new Point(it.x(), it.y())));
     return List.of();
@@ -334,7 +334,7 @@ public final class DiagramLayout {
       var titles = nodes.stream().map(index::title).toList();
       remarks.add(TEXTS.get("labels.order", Timestamp.text(titles)));
     }
-    return remarks;
+    return List.copyOf(remarks);
   }
 
   record LabelledBand(BandShape shape, String text, String shortText) {}

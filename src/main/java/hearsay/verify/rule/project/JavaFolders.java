@@ -75,7 +75,7 @@ final class JavaFolders {
           .filter(path -> Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS))
           .forEach(folders::add);
     }
-    return folders;
+    return List.copyOf(folders);
   }
 
   /// Returns the source root or, in an IDE's layout, the folder that holds all source roots.
