@@ -20,9 +20,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("long")
 class ChipsBesideCutsTest {
   @ParameterizedTest
-  @CsvSource({"3, true", "4, true", "4, false", "5, false"})
-  void aMessageStaysOnItsLinkAndCoversNoCutMark(int nodes, boolean isInside) throws Exception {
-    var story = Story.parse("nodes %d; n1+1>m1; keep m1; cut n1-n3".formatted(nodes));
+  @CsvSource({
+    "3, true, n1-n3",
+    "3, true, n2-n3",
+    "4, true, n2-n4",
+    "4, false, n2-n4",
+    "5, false, n2-n5"
+  })
+  void aMessageStaysOnItsLinkAndCoversNoCutMark(int nodes, boolean isInside, String cut)
+      throws Exception {
+    var story = Story.parse("nodes %d; n1+1>m1; keep m1; cut %s".formatted(nodes, cut));
     var journal =
         StoryRecorder.record(story, ClusterSettings.of(nodes).withRule(Rule.VERSIONED)).journal();
     var now = journal.latest();
@@ -39,7 +46,7 @@ class ChipsBesideCutsTest {
               now, WaitHistory.of(journal, now), new ChipPlan.Room(cards, area, false, isInside));
 
       assertThat(marks).isNotEmpty();
-      assertThat(chips).as("%s", area).hasSize(nodes - 2);
+      assertThat(chips).as("%s", area).hasSameSizeAs(now.waiting()).isNotEmpty();
       assertThat(chips).as("%s", area).allMatch(it -> it.box().overlapArea(marks) == 0);
       assertThat(chips).as("%s", area).allMatch(it -> it.link().distance(it.center()) < 1);
     }
