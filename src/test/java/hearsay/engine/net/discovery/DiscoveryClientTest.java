@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.net.discovery.DiscoveryClient.RequestType;
+import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.net.http.ScriptedServer;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
@@ -14,9 +15,11 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -74,13 +77,19 @@ class DiscoveryClientTest {
   }
 
   @Test
-  @Tag("long")
-  void heartbeatsKeepANodeListedBeyondItsTtl() throws IOException {
+  void heartbeatsKeepANodeListedBeyondItsTtl() throws IOException, InterruptedException {
     var heard = new RecordingListener();
-    try (var server = server(0)) {
-      client(server.url(), 1, heard);
+    // The server's clock follows the node's schedule, so that a pause of the JVM expires nothing.
+    var nanos = new AtomicLong();
+    var registry = new Registry(Duration.ofMillis(LONG_TTL_MILLIS), Registry.CAPACITY);
+    var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+    try (var server = DiscoveryServer.start(loopback, registry, HttpSettings.DEFAULT, nanos::get)) {
+      var node = new DiscoveryProtocol(server.url(), SharedConnections.of(null), node(1), heard);
+      var random = new Random(1);
 
-      patiently().until(() -> heard.details(RequestType.HEARTBEAT).size() >= 7);
+      while (nanos.get() < 3 * registry.ttl().toNanos()) {
+        nanos.addAndGet(node.beat(random).toNanos());
+      }
 
       assertThat(heard.details(RequestType.HEARTBEAT)).containsOnly("ok: heard");
       assertThat(server.registrations()).isEqualTo(1);
