@@ -340,8 +340,8 @@ public final class NodeRunner implements AutoCloseable {
   }
 
   /// Simulates a process crash: resets the sockets and starts no further log write. Operations that
-  /// are being logged get an unknown outcome. Waits up to 2 seconds for the log to be unlocked.
-  /// Idempotent.
+  /// are being logged get an unknown outcome, and open quorum requests end before this returns.
+  /// Waits up to 2 seconds for the log to be unlocked. Idempotent.
   public void crash() {
     stop(Detail.of("node.has_crashed", settings.actor().name()), transport::abort, log::abandon);
   }
@@ -353,12 +353,17 @@ public final class NodeRunner implements AutoCloseable {
     if (custom != null) {
       custom.stop(reason);
     }
-    if (!loop.isOwnedByThisThread() && !loop.awaitIdle(EVENT_TIMEOUT_NANOS)) {
+    boolean isBetweenEvents = loop.awaitIdle(EVENT_TIMEOUT_NANOS);
+    if (!isBetweenEvents && !loop.isOwnedByThisThread()) {
       LOG.warn("{} stops while it is still handling an event", settings.actor().name());
     }
     observer.stopped();
     endTransport.run();
     loop.run();
+    if (isBetweenEvents) {
+      // Another thread, such as that of a closing socket, may be the one that ends the requests.
+      loop.awaitIdle(EVENT_TIMEOUT_NANOS);
+    }
     endLog.run();
   }
 

@@ -11,6 +11,7 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.quorum.Coordinator;
@@ -99,6 +100,46 @@ class QuorumRequestsTest {
 
     assertThat(outcome(read)).isInstanceOf(QuorumOutcome.Unconfirmed.class);
     assertRefused(node.write(1, 0, ALL, TIMEOUT_NANOS), Outcome.Cause.STOP);
+  }
+
+  @Test
+  void aCrashReturnsOnlyAfterAnotherThreadHasEndedTheRequests() {
+    var crashing = Thread.currentThread();
+    var isEnding = new CompletableFuture<Boolean>();
+    var socket = new CompletableFuture<Runnable>();
+    // As when a closed socket reports to the node: that thread then runs the node's loop.
+    var observer =
+        new NodeObserver() {
+          @Override
+          public void stopped() {
+            Thread.ofVirtual().start(socket.join());
+            isEnding.join();
+          }
+        };
+    var listener =
+        new ClientCall.Listener() {
+          @Override
+          public void ended(QuorumOutcome outcome) {
+            isEnding.complete(true);
+            await().until(() -> crashing.getState() == Thread.State.TIMED_WAITING);
+          }
+        };
+    var other =
+        NodeRunner.start(
+            NodeSettings.of(new ActorId("b", 1), ADDRESS, Rule.PN),
+            List.of(),
+            new RecordingTransport(),
+            clock,
+            observer,
+            1,
+            null);
+    socket.complete(() -> other.offer(new Event.ConnectionLost(PEER)));
+    other.setReplicas(List.of(ADDRESS, PEER));
+    var read = other.call(new ClientCall.Read(), ALL, TIMEOUT_NANOS, listener);
+
+    other.crash();
+
+    assertThat(read).isDone();
   }
 
   @Test
