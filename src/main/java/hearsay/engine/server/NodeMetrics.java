@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Monotonic counters for a node and its transport. Also logs protocol violations. Thread-safe.
+/// Monotonic counters for a node and its transport. Also logs rejected connections. Thread-safe.
 public final class NodeMetrics implements NodeObserver, TransportObserver {
   private static final Logger LOG = LoggerFactory.getLogger(NodeMetrics.class);
 
@@ -130,6 +130,11 @@ public final class NodeMetrics implements NodeObserver, TransportObserver {
   @Override
   public void dialFailed(PeerAddress to, String reason) {
     failedDials.increment();
+  }
+
+  @Override
+  public void outgoingRejected(PeerAddress to, Detail reason) {
+    LOG.warn("cannot connect to peer {}: {}", to, Printable.line(reason.toString()));
   }
 
   @Override

@@ -177,14 +177,22 @@ final class PeerLink {
       }
       dial = null;
       failures++;
-      refusal = isRefused ? reason : null;
-      retryAtNanos =
-          System.nanoTime()
-              + (isRefused ? REFUSED_NANOS : Backoff.nanos(failures, ThreadLocalRandom.current()));
+      if (isRefused) {
+        onRefused(reason);
+      } else {
+        refusal = null;
+        retryAtNanos = System.nanoTime() + Backoff.nanos(failures, ThreadLocalRandom.current());
+      }
       links.observer().dialFailed(peer, reason.toString());
       dropQueued(LossReason.UNREACHABLE);
     }
     links.receiver().peerUnreachable(peer, reason);
+  }
+
+  private void onRefused(Detail reason) {
+    refusal = reason;
+    retryAtNanos = System.nanoTime() + REFUSED_NANOS;
+    links.observer().outgoingRejected(peer, reason);
   }
 
   boolean wasReached() {
@@ -297,8 +305,7 @@ final class PeerLink {
     }
     var reason = open.refusal();
     if (reason != null) {
-      refusal = reason;
-      retryAtNanos = System.nanoTime() + REFUSED_NANOS;
+      onRefused(reason);
       closeConnection(open, reason, LossReason.UNREACHABLE, false);
       open.runLater(() -> links.receiver().peerUnreachable(peer, reason));
     } else if (isEnded) {

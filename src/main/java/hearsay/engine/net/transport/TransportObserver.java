@@ -55,8 +55,12 @@ public interface TransportObserver {
 
   default void dialFailed(PeerAddress to, String reason) {}
 
+  /// Called when either end rejects an outgoing connection for a cause that only an operator can
+  /// fix, such as a certificate or the cluster's name. The next attempt follows a long delay.
+  default void outgoingRejected(PeerAddress to, Detail reason) {}
+
   /// Called when either end rejects a TLS connection. The details of the rejection are reported
-  /// through [#dialFailed], [#outgoingEnded] or [#rejected].
+  /// through [#dialFailed], [#outgoingRejected] or [#rejected].
   default void tlsRejected(TlsRejection.Reason reason) {}
 
   /// Called for every connection that is closed for a protocol violation.
