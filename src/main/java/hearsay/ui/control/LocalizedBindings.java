@@ -41,11 +41,27 @@ public final class LocalizedBindings {
     menu.accessibleTextProperty().bind(menu.textProperty());
   }
 
-  /// Runs the action now and after every language change, until the node is garbage-collected.
+  /// Runs the action now and after every language change, until the node is garbage-collected. A
+  /// closed window has no styles, so a node in one waits until the window opens again.
   public static void onLanguageChange(Node node, Runnable update) {
-    InvalidationListener changed = language -> update.run();
+    var changed = new UpdateUnlessClosed(node, update);
     node.getProperties().put(changed, LocalizedBindings.class); // keeps it reachable
     CurrentLanguage.property().addListener(new WeakInvalidationListener(changed));
     update.run();
+  }
+
+  private record UpdateUnlessClosed(Node node, Runnable update) implements InvalidationListener {
+    @Override
+    public void invalidated(Observable cause) {
+      var window = node.getScene() == null ? null : node.getScene().getWindow();
+      if (window != null) {
+        window.showingProperty().removeListener(this);
+        if (!window.isShowing()) {
+          window.showingProperty().addListener(this);
+          return;
+        }
+      }
+      update.run();
+    }
   }
 }

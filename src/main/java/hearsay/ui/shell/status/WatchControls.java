@@ -63,8 +63,7 @@ public final class WatchControls extends VBox {
   private void update() {
     var now = study.scenes().watchingProperty().get();
     setVisible(now.isPresent());
-    forward.setId(null);
-    now.ifPresent(this::show);
+    now.ifPresentOrElse(this::show, () -> forward.setId(null));
   }
 
   private void show(Watching now) {
