@@ -45,9 +45,13 @@ class DiscoveryClientTest {
     return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(5));
   }
 
+  /// The server's clock stands still, so that a pause of the JVM expires no registration.
   private static DiscoveryServer server(int port) throws IOException {
     return DiscoveryServer.start(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TTL);
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+        new Registry(TTL, Registry.CAPACITY),
+        HttpSettings.DEFAULT,
+        () -> 0);
   }
 
   private static PeerAddress node(int number) {
