@@ -13,7 +13,7 @@ import javafx.scene.text.Text;
 
 /// A text in any script, broken into lines for one font. JavaFX thread only.
 ///
-/// JavaFX 26 can draw one word of a complex script, but on Linux its `PangoGlyphLayout` fails at
+/// JavaFX 27 can draw one word of a complex script, but on Linux its `PangoGlyphLayout` fails at
 /// anything more:
 /// - After a line break has split a run, it shapes the whole run again from a stale copy. The line
 ///   is then too long or, from right to left, throws an `ArrayIndexOutOfBoundsException`.
