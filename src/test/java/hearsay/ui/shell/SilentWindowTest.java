@@ -3,6 +3,8 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
+import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -88,6 +90,22 @@ class SilentWindowTest {
       lab.window().actions().get("file.quit").run();
     });
     switchLanguagesAndThemes();
+
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void cardsThatLoseTheShadeOfTheirRoundWarnOfNothing() {
+    var model = lab.viewModel();
+    lab.run(() -> model.choice().gossip().changeMode(_ -> new GossipMode(GossipStyle.PUSH, 1, 1)));
+    lab.until(() -> !model.isBusy());
+    lab.increment();
+    lab.until(() -> !lab.stage().getScene().getRoot().lookupAll(".card:heard .role").isEmpty());
+    awaitFrames();
+
+    lab.run(() -> model.choice().gossip().changeMode(_ -> GossipMode.of(GossipStyle.PULL)));
+    lab.until(() -> !model.isBusy());
+    awaitFrames();
 
     assertThat(warnings).isEmpty();
   }

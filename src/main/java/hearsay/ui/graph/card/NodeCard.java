@@ -147,6 +147,8 @@ public final class NodeCard extends Region {
     }
     var shade = next.shade();
     if (!size.equals(metrics) || shown == null || !Objects.equals(shade, shown.shade())) {
+      // First, because JavaFX looks up the shade's colours as soon as the style changes.
+      pseudoClassStateChanged(HEARD, shade != null);
       setStyle((shade == null ? "" : shade.css()) + Styles.fontSize(size.em()));
     }
     showBuffer(next, size, isSameLanguage && size.equals(metrics));
@@ -295,7 +297,6 @@ public final class NodeCard extends Region {
     pseudoClassStateChanged(BEHIND, next.isBehind());
     pseudoClassStateChanged(SPREADING, next.role() == GossipRole.SPREADING && next.hasRoleColour());
     pseudoClassStateChanged(STOPPED, next.role() == GossipRole.STOPPED);
-    pseudoClassStateChanged(HEARD, next.shade() != null);
     pseudoClassStateChanged(HARMED, !next.harmText().isEmpty());
     pseudoClassStateChanged(
         ALARM, !next.harmText().isEmpty() || next.lineKind() == CardModel.LineKind.WARNING);
