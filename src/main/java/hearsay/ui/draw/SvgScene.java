@@ -11,7 +11,6 @@ import javafx.scene.Scene;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.layout.CornerRadii;
 import javafx.scene.layout.Region;
-import javafx.scene.shape.Arc;
 import javafx.scene.shape.Line;
 import javafx.scene.shape.Polygon;
 import javafx.scene.shape.SVGPath;
@@ -60,12 +59,6 @@ public final class SvgScene {
       case PixelLayer layer -> svg.translated(at.getX(), at.getY(), () -> layer.drawOn(svg));
       case ShapedText text when !text.shapedLines().isEmpty() -> lines(text, at.getX(), at.getY());
       case Text text -> text(text, at.getX(), at.getY());
-      case Arc arc -> {
-        var to = (90 - arc.getStartAngle()) / 360;
-        var centre = arc.localToScene(arc.getCenterX(), arc.getCenterY());
-        var from = to - arc.getLength() / 360;
-        svg.wedge(centre.getX(), centre.getY(), arc.getRadiusX(), from, to, Argb.of(arc.getFill()));
-      }
       case SVGPath path -> {
         var scale = path.getLocalToSceneTransform();
         svg.path(path.getContent())

@@ -6,7 +6,6 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.lesson.Lessons;
@@ -71,7 +70,6 @@ final class AnswerPane extends Pane {
     }
     var ring = Styles.styled(new Region(), "answer-ring");
     ring.setManaged(false);
-    Styles.toggle(ring, "dot", plan.metrics().size() == CardSize.DOT);
     ring.resizeRelocate(
         box.x() - GAP, box.y() - GAP, box.width() + 2 * GAP, box.height() + 2 * GAP);
     return Stream.of(ring, tick(new Point(box.x(), box.y())));

@@ -12,6 +12,9 @@ import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.Trail;
+import hearsay.ui.graph.model.Trails;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
@@ -22,9 +25,9 @@ import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 
-/// The broadcast tree highlighted in the graph. It is shown on request, and in clusters with too
-/// many links to draw. Its root is the node whose + button is hovered, or else the last updated
-/// node. Gossip in rounds has no tree, and shows its calls instead.
+/// What stands out among the links. On request, that is the broadcast tree of the node whose +
+/// button is hovered, or else of the last updated node. A crowd shows its [Trail] and the links of
+/// one node, and gossip in rounds shows its calls.
 final class BroadcastTreeDisplay {
   /// The minimum time between redraws of a large cluster's broadcast tree, which is slow to draw
   /// and changes often. Above [#LINES_PER_INTERVAL] links, the interval grows with the link count.
@@ -41,6 +44,13 @@ final class BroadcastTreeDisplay {
 
   private final ShownPresentation presentation;
   private BroadcastPaths paths = BroadcastPaths.NONE;
+  private final Trails trails = new Trails();
+  private Trail trail = Trail.NONE;
+
+  /// The node whose links stand out of a crowd; empty if there is none.
+  private String singledOut = "";
+
+  private boolean isMergeShown;
   private long updatedAtNanos;
   private boolean isStale;
 
@@ -73,9 +83,52 @@ final class BroadcastTreeDisplay {
     return presentation.hides(Concealed.STATE) ? List.of() : CallArrow.of(snapshot);
   }
 
+  /// Whether the way of the news is drawn, because the links alone do not show it.
+  boolean hasTrail(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
+    return (plan.metrics().size() == CardSize.DOT || drawn.isCrowded())
+        && !isMergeShown
+        && !plan.metrics().isOpened()
+        && !snapshot.rounds().isOn()
+        && !snapshot.isTraced()
+        && !isShown(snapshot)
+        && !presentation.hides(Concealed.STATE);
+  }
+
+  /// The table of a merge takes the place of the trail.
+  void setMergeShown(boolean isShown) {
+    isMergeShown = isShown;
+  }
+
+  /// Reads the trail up to a moment, and returns whether it has changed.
+  boolean followTrail(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
+    var before = trail;
+    trail =
+        hasTrail(snapshot, drawn, plan)
+            ? trails.at(timeline.journal(), snapshot.position())
+            : Trail.NONE;
+    boolean hasChanged = !trail.equals(before);
+    isStale |= hasChanged && drawn.isThinned(); // its links can be clicked
+    return hasChanged;
+  }
+
+  Trail trail() {
+    return trail;
+  }
+
+  /// Chooses the node whose links stand out, and returns whether that is another than before.
+  boolean singleOut(String pointed, LinkFrame drawn) {
+    var before = singledOut;
+    var wanted = pointed.isEmpty() ? selectionState.selectedNodeProperty().get() : pointed;
+    singledOut = drawn.isCrowded() ? wanted : "";
+    return !singledOut.equals(before);
+  }
+
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {
-    // Calls open many sockets, but in rounds those do not decide which links are drawn.
-    var isFixed = now.snapshot().rounds().isOn() && drawn.isThinned();
+    // A crowd opens many sockets, which mostly do not decide which links are drawn.
+    var isFixed =
+        drawn.isThinned()
+            && (now.snapshot().rounds().isOn()
+                || (singledOut.isEmpty() && !isShown(now.snapshot())));
     if (!isFixed && now.fresh().stream().anyMatch(this::changesTree)) {
       isStale = true;
     }
@@ -105,15 +158,12 @@ final class BroadcastTreeDisplay {
     paths = isShown(now.snapshot()) ? BroadcastPaths.of(now.snapshot(), root) : BroadcastPaths.NONE;
     isStale = false;
     updatedAtNanos = now.wallNanos();
-    var selected = selectionState.selectedNodeProperty().get();
     return new LinkFrames.Emphasis(
-        selected, paths, !hovered.isEmpty(), presentation.hides(Concealed.SETUP));
+        singledOut, paths, !hovered.isEmpty(), presentation.hides(Concealed.SETUP), trail);
   }
 
   boolean isShown(ClusterSnapshot snapshot) {
-    return !snapshot.rounds().isOn()
-        && (selectionState.treeShownProperty().get()
-            || snapshot.links().size() > 2 * LinkFrame.MAX_STRONG);
+    return !snapshot.rounds().isOn() && selectionState.treeShownProperty().get();
   }
 
   BroadcastPaths shown() {

@@ -92,7 +92,9 @@ final class CardLayer {
             camera,
             pixels);
     answers = new AnswerPane(model.lessons());
-    tags = new NameTags(snapshots, model.status(), model.verdict(), model.selection());
+    tags =
+        new NameTags(
+            snapshots, model.status(), model.verdict(), model.selection(), cards.pointedProperty());
     model
         .lessons()
         .viewProperty()

@@ -15,6 +15,7 @@ import hearsay.ui.graph.legend.SeenSymbols;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.Highlights;
+import hearsay.ui.graph.model.Trail;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
@@ -86,10 +87,11 @@ final class GraphNotes extends HBox {
   void showCounts(
       LinkFrame links,
       BroadcastPaths paths,
+      Trail trail,
       FlightTable flights,
       boolean isTreeShown,
       ProcessNames names) {
-    hasNote = isTreeShown || flights.omitted() > 0;
+    hasNote = isTreeShown || links.hidesIdle() || flights.omitted() > 0;
     chooseContent();
     if (!hasNote) {
       return;
@@ -109,7 +111,8 @@ final class GraphNotes extends HBox {
     } else if (paths.isTree()) {
       linkCount.setText(TEXTS.get("links.tree", drawn, links.count(), names.name(paths.origin())));
     } else {
-      linkCount.setText(TEXTS.get("links.drawn", drawn, links.count()));
+      linkCount.setText(
+          TREE.get(trail.hops().isEmpty() ? "links.idle" : "links.trail", links.count()));
     }
   }
 

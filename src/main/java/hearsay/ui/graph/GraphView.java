@@ -133,10 +133,10 @@ public final class GraphView extends Region {
     treeDisplay =
         new BroadcastTreeDisplay(
             model.timeline(), operations, selectionState, model.presentation());
-    links = new LinkLayer(pixels, treeDisplay);
 
     messages =
         new MessageLayer(pixels, treeDisplay, waiting, model::shownMessages, model::landings);
+    links = new LinkLayer(pixels, messages.top(), treeDisplay);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
@@ -192,6 +192,15 @@ public final class GraphView extends Region {
     model.selection().selectionProperty().addListener(any -> refresh());
     model.selection().highlightProperty().addListener(any -> refresh());
     model.operations().hoveredNodeProperty().addListener(any -> previewUpdate());
+    nodes
+        .cards
+        .pointedProperty()
+        .subscribe((_, _) -> {
+          if (singleOut()) {
+            planLinks();
+            paintMessages();
+          }
+        });
     model.positions().addListener((MapChangeListener<String, double[]>) any -> requestLayout());
   }
 
@@ -272,6 +281,7 @@ public final class GraphView extends Region {
             || LayoutChanges.differImplicitly(before, next)
             || fresh.stream().anyMatch(entry -> LayoutChanges.affectsLayout(entry.event()))
             || outputScale() != paintedScale;
+    var isTrailNew = treeDisplay.followTrail(next, links.frame(), plan);
     var areLinksDue = links.isDue(showing);
     if (isStale) {
       updateLayout();
@@ -285,7 +295,8 @@ public final class GraphView extends Region {
     if (areLinksDue && !isStale) {
       drawLinks();
     } else if (!isStale
-        && (before.rounds().calls() != next.rounds().calls()
+        && (isTrailNew
+            || before.rounds().calls() != next.rounds().calls()
             || before.rounds().curves() != next.rounds().curves()
             || (band != null
                 && before.environment().discovery() != next.environment().discovery()))) {
@@ -336,6 +347,7 @@ public final class GraphView extends Region {
     notes.showCounts(
         links.frame(),
         treeDisplay.shown(),
+        treeDisplay.trail(),
         messages.flights(),
         isTreeShown,
         now.snapshot().names());
@@ -396,6 +408,7 @@ public final class GraphView extends Region {
     var sides = recovery.sides();
     var isHeld = pointer.isClicking() && sides.list().size() < 2 && !now.isJump();
     var table = recovery.table().filter(it -> showsMerge && hasRoom(it, area));
+    treeDisplay.setMergeShown(table.isPresent());
     var top = merge.reserveSpace(table, area, textSize().notes(), isHeld);
     plan = places.at(now, sides.origin(), textSize(), top, model.frameNanos());
     merge.follow(places.progress());
@@ -438,7 +451,12 @@ public final class GraphView extends Region {
     return all;
   }
 
+  private boolean singleOut() {
+    return treeDisplay.singleOut(nodes.cards.pointedProperty().get(), links.frame());
+  }
+
   private void planLinks() {
+    singleOut();
     links.invalidate();
     drawLinks();
   }

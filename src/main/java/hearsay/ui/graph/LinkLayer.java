@@ -14,16 +14,18 @@ import hearsay.ui.graph.link.CallPainter;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkPainter;
+import hearsay.ui.graph.link.TrailPainter;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The static layer behind the messages: the sides of a partition, links, the calls of a gossip
-/// round, and a newcomer's line to the discovery server. JavaFX thread only.
+/// The static layer behind the messages: the sides of a partition, links, the trail of the news,
+/// the calls of a gossip round, and a newcomer's line to the discovery server. JavaFX thread only.
 final class LinkLayer {
   private final PixelLayer pixels;
+  private final PixelLayer top;
   private final BroadcastTreeDisplay treeDisplay;
   private CardPlan plan = CardPlan.EMPTY;
   private Set<Link> pairs = Set.of();
@@ -34,8 +36,10 @@ final class LinkLayer {
 
   private record PendingRedraw(ClusterSnapshot snapshot, LinkFrames.Emphasis emphasis) {}
 
-  LinkLayer(PixelLayer pixels, BroadcastTreeDisplay treeDisplay) {
+  /// @param top the layer above the cards
+  LinkLayer(PixelLayer pixels, PixelLayer top, BroadcastTreeDisplay treeDisplay) {
     this.pixels = pixels;
+    this.top = top;
     this.treeDisplay = treeDisplay;
   }
 
@@ -94,6 +98,7 @@ final class LinkLayer {
         prepared == null
             ? frame(new PendingRedraw(now.snapshot(), treeDisplay.update(now)))
             : prepared;
+    treeDisplay.followTrail(now.snapshot(), frame, plan);
     invalidate();
   }
 
@@ -109,12 +114,15 @@ final class LinkLayer {
     // Hundreds of wide links would hide the nodes.
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
+    var trail = new TrailPainter(palette, plan, treeDisplay.trail());
+    top.drawBase(trail.origins(), trail::paintOrigins);
     pixels.drawBase(
-        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge, registrations),
+        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge, registrations, trail),
         surface -> {
           new SidesPainter(palette, sides).paint(surface);
           merge.paint(surface);
           painter.paintLines(surface, frame, now.snapshot().names());
+          trail.paintHops(surface);
           registrations.paint(surface, palette);
           calls.paint(surface, now.snapshot().names());
           painter.paintMarks(surface, frame, plan.boxes().values());

@@ -32,7 +32,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The animated layers of the graph: moving and waiting messages, their outcomes and their labels.
-/// Dots pass under the cards, and the messages that land pass over them. JavaFX thread only.
+/// The messages that land pass over the cards, and the others under them. JavaFX thread only.
 final class MessageLayer {
   private final PixelLayer pixels;
   private final PixelLayer top = new PixelLayer();
@@ -140,8 +140,7 @@ final class MessageLayer {
     var wallNanos = now.wallNanos();
     var visible = effects(now);
     var showsActiveLinks =
-        around.links().isThinned()
-            && !now.snapshot().rounds().isOn()
+        treeDisplay.hasTrail(now.snapshot(), around.links(), stage.plan())
             && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     var marked = marked(around.highlights(), now.snapshot());
     pixels.draw(surface -> {

@@ -159,6 +159,7 @@ class CrowdOnScreenTest {
   void theTreeOfAClickIsDrawnThoughNothingElseChangesThePicture() {
     // Or the nodes would take their places along it, for which all is drawn anew.
     lab.run(() -> lab.viewModel().positions().put("n1", new double[] {0.5, 0.5}));
+    lab.run(() -> lab.viewModel().selection().treeShownProperty().set(true));
 
     lab.run(() -> lab.viewModel().operations().operate("n77", 1));
 

@@ -9,6 +9,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.ui.draw.ShapedText;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.CurrentLanguage;
@@ -271,7 +272,10 @@ public final class LabOnScreen implements BeforeEachCallback, AfterEachCallback 
 
   /// What a label says; nothing while it is not there.
   public String text(String id) {
-    return lookup(id).<Labeled>tryQuery().map(Labeled::getText).orElse("");
+    return lookup(id)
+        .tryQuery()
+        .map(it -> it instanceof ShapedText text ? text.text() : ((Labeled) it).getText())
+        .orElse("");
   }
 
   public boolean isShown(String id) {

@@ -2,7 +2,6 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.gossip.GossipMode;
@@ -10,7 +9,6 @@ import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Topology;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
-import hearsay.ui.graph.model.Shade;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.race.RaceResult;
 import hearsay.ui.model.settings.DetailLevel;
@@ -64,18 +62,11 @@ class RaceOnScreenTest {
   void discsTooSmallForTheirValuesKeepTheirShades() {
     lab.run(() -> lab.stage().setHeight(740));
     lab.run(() -> lab.viewModel().verdict().whyShownProperty().set(true));
-    lab.until(() -> lab.isShown(".disc.without-value"));
+    lab.until(() -> lab.isShown(".tiny-body.without-value"));
 
     lab.until(() ->
         fill(graphs().getFirst()).equals(colour(GossipStyle.PUSH))
             && fill(graphs().getLast()).equals(colour(GossipStyle.PULL)));
-  }
-
-  @Test
-  void discsNameTheRoundInsteadOfTheValueThatTheyShare() {
-    var first = Texts.of(Shade.class, "rounds").get("heard.disc", 0);
-
-    lab.until(() -> lab.text("#value-n1").equals(first));
   }
 
   private Optional<RaceResult> result() {

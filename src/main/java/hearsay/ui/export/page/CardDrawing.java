@@ -105,7 +105,8 @@ final class CardDrawing {
 
   private CardSlots draw(Markup svg, CardState state) {
     var slots = new CardSlots(new Box(0, 0, width, shape.metrics.faceHeight()));
-    double radius = !isDisc ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : width / 2;
+    double radius =
+        !isDisc ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : shape.metrics.corner();
     svg.rectangle("card", new Box(0, 0, width, shape.metrics.memoryHeight()), radius);
     if (isDisc) {
       drawDisc(svg, state);
@@ -124,9 +125,9 @@ final class CardDrawing {
   private void drawDisc(Markup svg, CardState state) {
     boolean isNamed = width >= NAMED_DISC;
     double room = 0.9 * width;
-    if (svg.fits(state.disc(), room) && shape.smallest <= 0.75 * width) {
+    if (svg.fits(state.value(), room) && shape.smallest <= 0.75 * width) {
       double y = (isNamed ? 0.68 : 0.5) * width;
-      svg.write(state.disc(), "value", width / 2, y, (isNamed ? 0.45 : 0.62) * width, room);
+      svg.write(state.value(), "value", width / 2, y, (isNamed ? 0.45 : 0.62) * width, room);
     }
     if (state.isDown()) {
       svg.add(

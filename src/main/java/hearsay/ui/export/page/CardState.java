@@ -5,7 +5,6 @@ import hearsay.ui.graph.model.GossipRole;
 
 /// What a page's card shows at one time, apart from its name. A text is empty if it is not shown.
 ///
-/// @param disc what stands for the value on a disc
 /// @param above the badge
 /// @param below the outcome of a request, or the node's status
 /// @param heard the round in which the node heard a rumour
@@ -13,7 +12,6 @@ import hearsay.ui.graph.model.GossipRole;
 /// @param emptied what the card of a node that is down says instead of a state
 record CardState(
     String value,
-    String disc,
     String version,
     CardContent content,
     String above,

@@ -194,12 +194,6 @@ final class HandoutPicture {
         .flatMap(it -> Stream.of(it.path("style").asString().split(" ")))
         .filter(it -> areDiscs || !(it.equals("spreading") || it.equals("stopped")))
         .forEach(signs::add);
-    // A disc shows the round in which it heard in place of the value 1.
-    if (areDiscs
-        && cards(millis)
-            .anyMatch(it -> it.has("strength") && it.path("value").asString().equals("1"))) {
-      signs.add("round");
-    }
     Track.at(layout.path("links"), millis).path("faults").forEach(it -> signs.add(it.asString()));
     marks(layout, millis).path("signs").forEach(it -> signs.add(it.asString()));
     if (!layout.has("band")) {

@@ -17,7 +17,6 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.Highlights;
-import hearsay.ui.graph.model.Shade;
 import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.presentation.Concealed;
@@ -122,7 +121,6 @@ final class PageCards {
     boolean isHarmed = !card.harmText().isEmpty();
     return new CardState(
         card.shortValue(),
-        shade == null ? card.shortValue() : Shade.discText(card),
         card.version(),
         hasRows ? card.content() : new CardContent(List.of(), null, "", 0, 0),
         card.isDown() && !isHarmed ? card.recoveryText() : card.badgeText(CardSize.FULL),

@@ -1,11 +1,8 @@
 package hearsay.ui.export.page;
 
-import hearsay.base.text.Texts;
 import hearsay.ui.draw.SvgSurface;
-import hearsay.ui.graph.model.Shade;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -55,18 +52,12 @@ final class PageLegend {
 
   /// Returns the HTML of an entry for each sign that one of the `causes` calls for.
   static List<String> entries(Set<String> causes, JsonNode texts) {
-    var entries =
-        SIGNS.stream()
-            .filter(it -> !it.cause.isEmpty() && causes.contains(it.cause))
-            .map(it ->
-                ("<span><svg viewBox=\"-10 -10 20 20\" aria-hidden=\"true\">"
-                        + "<path class=\"%s\" d=\"%s\" stroke-width=\"2\"/></svg>%s</span>")
-                    .formatted(
-                        it.style, it.path, SvgSurface.escaped(texts.path(it.key).asString())));
-    var rounds = Texts.of(Shade.class, "rounds");
-    var round = SvgSurface.escaped(rounds.get("heard.disc", 3) + ": " + rounds.get("heard", 3));
-    return Stream.concat(
-            entries, Stream.of("<span>" + round + "</span>").filter(_ -> causes.contains("round")))
+    return SIGNS.stream()
+        .filter(it -> !it.cause.isEmpty() && causes.contains(it.cause))
+        .map(it ->
+            ("<span><svg viewBox=\"-10 -10 20 20\" aria-hidden=\"true\">"
+                    + "<path class=\"%s\" d=\"%s\" stroke-width=\"2\"/></svg>%s</span>")
+                .formatted(it.style, it.path, SvgSurface.escaped(texts.path(it.key).asString())))
         .toList();
   }
 }

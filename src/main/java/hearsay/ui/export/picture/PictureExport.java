@@ -7,6 +7,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.file.Session;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.PngWriter;
+import hearsay.ui.draw.ShapedText;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.io.IOException;
@@ -161,10 +162,10 @@ public final class PictureExport {
     }
     var root = OffscreenGraph.still(session, view, options).getRoot();
     var shown =
-        Stream.of(".name", ".disc-name")
+        Stream.of(".name", ".tiny-name")
             .flatMap(selector -> root.lookupAll(selector).stream())
             .filter(Node::isVisible)
-            .map(label -> ((Labeled) label).getText())
+            .map(name -> name instanceof ShapedText it ? it.text() : ((Labeled) name).getText())
             .toList();
     return shown.isEmpty() || shown.stream().anyMatch(name -> name.contains("…"));
   }

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The content of a [NodeCard] at one level of detail.
 sealed interface CardFace
-    permits FullFace, SmallFace, CartFace, DiscFace, CollapsedFace, EmptiedFace {
+    permits FullFace, SmallFace, CartFace, TinyFace, CollapsedFace, EmptiedFace {
   Node node();
 
   void show(CardModel model, CardMetrics metrics);

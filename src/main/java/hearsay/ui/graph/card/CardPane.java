@@ -20,6 +20,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import javafx.application.Platform;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// The cards of the visible nodes.
 ///
 /// JavaFX visits every control on every frame, so large clusters paint most nodes as
-/// [PaintedDisc]s. A node gets an interactive card when it is near the mouse or focused, or when a
+/// [PaintedCard]s. A node gets an interactive card when it is near the mouse or focused, or when a
 /// screen reader is active.
 public final class CardPane extends Pane {
   /// If at most this many nodes are visible, each of them gets an interactive card.
@@ -53,15 +55,16 @@ public final class CardPane extends Pane {
   private CardPlan plan = CardPlan.EMPTY;
   private boolean isAgreed;
   private boolean isRolling;
-  private PaintedDiscs painted = PaintedDiscs.NONE;
+  private PaintedCards painted = PaintedCards.NONE;
   private @Nullable Point mouse;
+  private final ReadOnlyStringWrapper pointed = new ReadOnlyStringWrapper("");
 
   /// The node that was last pressed or focused. It keeps its interactive card, because its context
   /// menu may be open.
   private String pinned = "";
 
-  private record PaintedDiscs(List<PaintedDisc> discs, Palette palette, boolean isAgreed) {
-    static final PaintedDiscs NONE = new PaintedDiscs(List.of(), Palette.of(false), false);
+  private record PaintedCards(List<PaintedCard> discs, Palette palette, boolean isAgreed) {
+    static final PaintedCards NONE = new PaintedCards(List.of(), Palette.of(false), false);
   }
 
   /// Creates a pane that paints node discs on `pixels`, the layer directly behind the pane.
@@ -92,6 +95,11 @@ public final class CardPane extends Pane {
     graph.addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
   }
 
+  /// The node under the pointer; empty if there is none.
+  public ReadOnlyStringProperty pointedProperty() {
+    return pointed.getReadOnlyProperty();
+  }
+
   private void mouseMoved(MouseEvent event) {
     mouse = new Point(event.getX(), event.getY());
     if (painted.discs().stream().anyMatch(disc -> isInReach(disc.box()))) {
@@ -104,7 +112,7 @@ public final class CardPane extends Pane {
     var at = new Point(event.getX(), event.getY());
     if (event.getSource().equals(event.getTarget())) {
       var hit = painted.discs().stream().filter(disc -> disc.box().contains(at)).findAny();
-      hit.map(PaintedDisc::name).ifPresent(this::focus);
+      hit.map(PaintedCard::name).ifPresent(this::focus);
       hit.ifPresent(any -> event.consume());
     }
   }
@@ -180,7 +188,7 @@ public final class CardPane extends Pane {
         plan.boxes().entrySet().stream().filter(card -> card.getValue().overlaps(view)).toList();
     var isLarge = inView.size() > MAX_CARDS && !Platform.isAccessibilityActive();
     var seen = new ArrayList<NodeCard>();
-    var discs = new ArrayList<PaintedDisc>();
+    var discs = new ArrayList<PaintedCard>();
     for (var placed : inView) {
       var name = placed.getKey();
       var box = placed.getValue();
@@ -188,7 +196,7 @@ public final class CardPane extends Pane {
       // The first node is always a control, so that Tab can enter the graph.
       if (isLarge && shown != null && !seen.isEmpty() && canBeDisc(shown, box)) {
         cards.remove(name);
-        discs.add(PaintedDisc.of(shown, plan.metrics(), box));
+        discs.add(PaintedCard.of(shown, plan.metrics(), box));
       } else {
         seen.add(cards.computeIfAbsent(name, this::card));
       }
@@ -207,7 +215,7 @@ public final class CardPane extends Pane {
 
   private boolean canBeDisc(CardModel shown, Box box) {
     var card = cards.get(shown.name());
-    return PaintedDisc.canRepresent(shown, plan.metrics(shown.name()))
+    return PaintedCard.canRepresent(shown, plan.metrics(shown.name()))
         && (shown.armed() == null || operations.armed().size() > MAX_CARDS)
         && !isInReach(box)
         && !shown.name().equals(pinned)
@@ -235,9 +243,9 @@ public final class CardPane extends Pane {
     }
   }
 
-  private void paint(List<PaintedDisc> discs) {
+  private void paint(List<PaintedCard> discs) {
     var palette = Palette.of(appearance.darkProperty().get());
-    var next = new PaintedDiscs(discs, palette, isAgreed);
+    var next = new PaintedCards(discs, palette, isAgreed);
     if (discs.isEmpty()) {
       pixels.dropCover();
     } else if (!next.equals(painted)) {
@@ -254,6 +262,12 @@ public final class CardPane extends Pane {
   private NodeCard card(String name) {
     var card = factory.create(name, () -> open.accept(name), camera::graphBounds);
     card.addEventFilter(MouseEvent.MOUSE_PRESSED, any -> pinned = name);
+    card.hoverProperty()
+        .subscribe((_, isOver) -> {
+          if (isOver || pointed.get().equals(name)) {
+            pointed.set(isOver ? name : "");
+          }
+        });
     card.pseudoClassStateChanged(DIFFERS, differs(name));
     return card;
   }

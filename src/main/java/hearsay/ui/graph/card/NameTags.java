@@ -17,13 +17,15 @@ import javafx.beans.value.ObservableValue;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 
-/// Name labels for nodes whose discs are too small to show a name. Only the selected node and nodes
-/// mentioned in the narration or the "Why?" explanation get a label. JavaFX thread only.
+/// Name labels for nodes whose cards are too small to show a name. Only the node under the pointer,
+/// the selected one and those that the narration or "Why?" mentions get a label. JavaFX thread
+/// only.
 public final class NameTags extends Pane {
   private final ObservableValue<ClusterSnapshot> snapshots;
   private final StatusFollower story;
   private final VerdictViewModel verdict;
   private final SelectionState selectionState;
+  private final ObservableValue<String> pointed;
   private CardPlan plan = CardPlan.EMPTY;
   private List<String> shown = List.of();
 
@@ -31,7 +33,9 @@ public final class NameTags extends Pane {
       ObservableValue<ClusterSnapshot> snapshots,
       StatusFollower story,
       VerdictViewModel verdict,
-      SelectionState selectionState) {
+      SelectionState selectionState,
+      ObservableValue<String> pointed) {
+    this.pointed = pointed;
     this.snapshots = snapshots;
     this.story = story;
     this.verdict = verdict;
@@ -39,6 +43,7 @@ public final class NameTags extends Pane {
     setMouseTransparent(true);
     setManaged(false);
     verdict.coveredProperty().subscribe((_, _) -> show(plan));
+    pointed.subscribe((_, _) -> show(plan));
     story.textProperty().subscribe((_, _) -> show(plan));
     verdict.whyProperty().subscribe((_, _) -> show(plan));
   }
@@ -62,7 +67,7 @@ public final class NameTags extends Pane {
     var narrated =
         verdict.coveredProperty().get() ? List.<String>of() : story.textProperty().get().nodes();
     return Stream.concat(
-            Stream.of(selectionState.selectedNodeProperty().get()),
+            Stream.of(pointed.getValue(), selectionState.selectedNodeProperty().get()),
             (why.lines().isEmpty() ? narrated : why.nodes()).stream())
         .filter(among.boxes()::containsKey)
         .filter(node -> !node.equals(CollapsedNodes.NAME))

@@ -253,7 +253,7 @@ public final class NodeCard extends Region {
           isCart
               ? new CartFace(operations, name, title, size.isOpened())
               : new SmallFace(operations, name, title);
-      case DOT -> new DiscFace(name, open);
+      case DOT -> new TinyFace(operations, name, open);
     };
   }
 
@@ -366,10 +366,10 @@ public final class NodeCard extends Region {
   }
 
   private Node focusTarget() {
-    return Stream.of(".plus", ".disc", ".restart")
+    return Stream.of(".plus", ".tiny-body", ".restart")
         .flatMap(kind -> lookupAll(kind).stream())
         .filter(control -> control.isVisible() && control.getParent().isVisible())
-        .filter(control -> !control.isDisabled())
+        .filter(control -> !control.isDisabled() && control.isFocusTraversable())
         .findFirst()
         .orElse(this);
   }

@@ -39,6 +39,9 @@ final class StateRow extends Pane {
   /// The factor by which text may shrink before the row becomes a bar.
   private static final double MIN_SCALE = 0.45;
 
+  /// The most by which a cell is wider than its texts need, as a fraction of the row's height.
+  private static final double MAX_SPARE = 0.4;
+
   /// The range of a label's length, in characters.
   private static final int MIN_LABEL = 4;
 
@@ -118,10 +121,10 @@ final class StateRow extends Pane {
     var gap = (hasPlus ? Math.clamp(room, MIN_PLUS_GAP, PLUS_GAP) : GAP) * height;
     var scale = Math.min(1, (width - gaps * gap) / total);
     var isBar = state.kind() != Kind.ENTRIES || scale < MIN_SCALE;
-    var spare = (width - gaps * gap - scale * total) / cells.size();
+    var spare = Math.min(MAX_SPARE * height, (width - gaps * gap - scale * total) / cells.size());
     var updates = Math.max(1, cells.stream().mapToDouble(Cell::updates).sum());
     setCellCount(cells.size());
-    var x = 0.0;
+    var x = isBar ? 0 : (width - gaps * gap - scale * total - spare * cells.size()) / 2;
     for (var i = 0; i < cells.size(); i++) {
       var view = (StateCell) getChildren().get(i);
       var size = isBar ? width * cells.get(i).updates() / updates : scale * needed[i] + spare;

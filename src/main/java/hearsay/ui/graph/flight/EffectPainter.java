@@ -7,7 +7,6 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
 
@@ -16,9 +15,6 @@ final class EffectPainter {
   /// How far a rejected message bounces, in dot radii.
   private static final double BOUNCE = 5;
 
-  /// The card width, in pixels, below which the pulse around an updated card is scaled down.
-  private static final double FULL_PULSE = 36;
-
   /// A halo fades in steps, because JavaFX redraws the card above it at each change.
   private static final int HALO_STEPS = 6;
 
@@ -26,23 +22,14 @@ final class EffectPainter {
   private final double radius;
   private final double corner;
   private final double halo;
-  private final CardSize cardSize;
   private final boolean isMotionReduced;
 
   EffectPainter(Palette palette, double dotRadius, CardMetrics metrics, boolean isMotionReduced) {
     this.palette = palette;
     this.radius = dotRadius;
-    this.corner = corner(metrics);
+    this.corner = metrics.corner();
     this.halo = 0.32 * metrics.em();
-    this.cardSize = metrics.size();
     this.isMotionReduced = isMotionReduced;
-  }
-
-  private static double corner(CardMetrics metrics) {
-    return switch (metrics.size()) {
-      case FULL, SMALL -> 0.9 * metrics.em();
-      case DOT -> metrics.width() / 2;
-    };
   }
 
   void paint(Surface surface, List<MessageEffect> effects, CardPlan plan, long realNanos) {
@@ -64,31 +51,13 @@ final class EffectPainter {
   }
 
   private void light(Surface surface, Box card, int argb, double age) {
-    if (cardSize == CardSize.DOT) {
-      pulse(surface, card, argb, age);
-    } else {
-      var opacity = isMotionReduced ? 1 : Math.ceil(HALO_STEPS * (1 - age)) / HALO_STEPS;
-      BadgePainter.box(
-          surface,
-          card.grown(halo / 2 - 1),
-          corner + halo / 2,
-          halo,
-          Argb.faded(argb, 0.6 * opacity));
-    }
-  }
-
-  private void pulse(Surface surface, Box card, int argb, double age) {
-    // Keep the pulse of a small disc clear of its neighbours.
-    var part = Math.min(1, card.width() / FULL_PULSE);
-    var grown = part * (isMotionReduced ? 5 : 4 + 12 * Math.sqrt(age));
-    surface.box(
-        card.center().x(),
-        card.center().y(),
-        card.width() / 2 + grown,
-        card.height() / 2 + grown,
-        corner + grown,
-        Math.max(1, part * (isMotionReduced ? 3 : 4 * (1 - age) + 1)),
-        Argb.faded(argb, isMotionReduced ? 0.9 : 1 - age * age));
+    var opacity = isMotionReduced ? 1 : Math.ceil(HALO_STEPS * (1 - age)) / HALO_STEPS;
+    BadgePainter.box(
+        surface,
+        card.grown(halo / 2 - 1),
+        corner + halo / 2,
+        halo,
+        Argb.faded(argb, 0.6 * opacity));
   }
 
   private void bounce(Surface surface, Route route, double age) {

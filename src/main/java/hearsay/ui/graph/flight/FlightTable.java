@@ -2,6 +2,7 @@ package hearsay.ui.graph.flight;
 
 import static java.util.Objects.requireNonNull;
 
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -12,10 +13,12 @@ import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.Trail;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
@@ -28,7 +31,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable, indexed list of the moving messages to draw. The table is rebuilt only when the
@@ -52,6 +54,7 @@ public final class FlightTable {
   /// One or more messages on a link.
   ///
   /// @param lands whether it is among the [Landings]; any other is faint
+  /// @param colour that of the update that it brings, as an index, or [Cell#NEUTRAL]
   /// @param isExternal whether the receiver is external, so that no delivery will be recorded
   /// @param frame the leading message
   /// @param position the journal position at which that message was sent
@@ -60,6 +63,7 @@ public final class FlightTable {
       Link link,
       int count,
       boolean lands,
+      int colour,
       boolean isExternal,
       Route route,
       long sentAtNanos,
@@ -125,8 +129,9 @@ public final class FlightTable {
   }
 
   public static FlightTable of(ClusterSnapshot snapshot, Landings landings, View view) {
-    var landing = landings.moving().stream().map(Landing::frame).collect(Collectors.toSet());
-    var sample = FlightSample.of(snapshot, landing, view.shown(), view.ahead() != null);
+    var landing = new HashMap<FrameKey, Landing>();
+    landings.moving().forEach(it -> landing.put(it.frame(), it));
+    var sample = FlightSample.of(snapshot, landing.keySet(), view.shown(), view.ahead() != null);
     var arrivals = new HashMap<FrameKey, Long>();
     for (var entry : Objects.requireNonNullElse(view.ahead(), List.<JournalEntry>of())) {
       if (entry.event() instanceof JournalEvent.FrameDelivered delivered) {
@@ -146,7 +151,8 @@ public final class FlightTable {
                   new Dot(
                       flight.link(),
                       1,
-                      landing.contains(frame),
+                      landing.containsKey(frame),
+                      colour(landing.get(frame), view),
                       flight.isExternal(),
                       route,
                       flight.sentAtNanos(),
@@ -167,6 +173,13 @@ public final class FlightTable {
     dots.sort(FlightTable::topFirst);
     drawn.addAll(dots);
     return new FlightTable(drawn, sample.omitted(), view.shown());
+  }
+
+  /// The colour would tell whose update a message brings, which a lesson may hide.
+  private static int colour(@Nullable Landing landing, View view) {
+    return landing == null || view.concealed().contains(Concealed.STATE)
+        ? Cell.NEUTRAL
+        : Trail.colour(landing.held().history(), PnOperations.carried(landing.message()));
   }
 
   /// Between discs, only the told message has room for a token, in the gap between two islands. On
@@ -230,6 +243,7 @@ public final class FlightTable {
         one.link(),
         one.count() + other.count(),
         one.lands() || other.lands(),
+        (foremost.lands() ? foremost : isAhead ? other : one).colour(),
         foremost.isExternal(),
         one.route(),
         foremost.sentAtNanos(),
@@ -270,6 +284,10 @@ public final class FlightTable {
 
   int count(int dot) {
     return dots.get(dot).count();
+  }
+
+  int colour(int dot) {
+    return dots.get(dot).colour();
   }
 
   boolean lands(int dot) {

@@ -39,7 +39,7 @@ public final class GraphPainter {
     return switch (metrics.size()) {
       case FULL -> metrics.em();
       case SMALL -> 0.75 * metrics.em();
-      case DOT -> Math.min(11, 0.27 * metrics.width());
+      case DOT -> Math.min(14, 0.3 * metrics.width());
     };
   }
 
@@ -67,15 +67,16 @@ public final class GraphPainter {
       long clusterNanos,
       long realNanos) {
     if (showsActiveLinks) {
-      messagePainter.paintActiveLinks(surface, flights);
+      messagePainter.paintActiveLinks(surface, flights, clusterNanos);
     }
     highlightPainter.paintLinks(surface, highlights);
-    messagePainter.paint(surface, flights, clusterNanos);
+    messagePainter.paint(surface, flights, false, clusterNanos);
     effectPainter.paint(surface, effects, stage.plan(), realNanos);
   }
 
-  /// Paints the moving messages that have tokens, which belong above the cards.
+  /// Paints the moving messages that land, which belong above the cards.
   public void paintTokens(Surface surface, FlightTable flights, long clusterNanos) {
+    messagePainter.paint(surface, flights, true, clusterNanos);
     for (int dot = flights.size() - 1; dot >= 0; dot--) {
       double time = time(flights, dot, clusterNanos);
       motion(flights, dot, clusterNanos).ifPresent(it -> it.paint(surface, time));

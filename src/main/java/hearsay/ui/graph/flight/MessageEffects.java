@@ -12,6 +12,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.graph.model.Trail;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayDeque;
@@ -131,8 +132,7 @@ public final class MessageEffects {
       addArrival(MessageEffect.Kind.FLASH, frame.link(), "", Cell.NEUTRAL, entry);
     }
     if (changesState(frame)) {
-      int colour = at.nodes().size() <= Replicas.MAX_BAR_NODES ? colour(frame) : Cell.NEUTRAL;
-      addArrival(MessageEffect.Kind.APPLIED, frame.link(), "", colour, entry);
+      addArrival(MessageEffect.Kind.APPLIED, frame.link(), "", colour(frame), entry);
     } else if (isRejected(frame)) {
       var reason = frame.reason().text();
       var text =
@@ -149,8 +149,8 @@ public final class MessageEffects {
 
   /// A state without a history does not name its authors, so its sender stands in for them.
   private static int colour(JournalEvent.FrameDelivered arrival) {
-    var news = arrival.after().history().deltaSince(arrival.before().history());
-    return Replicas.colour(news.isEmpty() ? arrival.link().from() : news.actorAt(0).name());
+    int colour = Trail.colour(arrival.before().history(), arrival.after().history());
+    return colour == Cell.NEUTRAL ? Replicas.colour(arrival.link().from()) : colour;
   }
 
   private void addArrival(

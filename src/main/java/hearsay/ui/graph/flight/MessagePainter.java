@@ -4,8 +4,11 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Stamp;
 import hearsay.ui.draw.Surface;
+import java.util.HashMap;
+import java.util.Map;
 
-/// Draws the messages that have no [Token] as dots: filled if they land, and otherwise faint.
+/// Draws the messages that have no [Token] as dots. One that lands has its update's colour, and any
+/// other is faint.
 public final class MessagePainter {
   /// Above this number of dots, drawing is sped up by omitting trails and snapping dots to pixels.
   private static final int MAX_TAILS = 160;
@@ -21,8 +24,7 @@ public final class MessagePainter {
   private final Palette palette;
   private final double radius;
   private final boolean hasTails;
-  private final Stamp filled;
-  private final Stamp merged;
+  private final Map<Look, Stamp> filled = new HashMap<>();
   private final Stamp faint;
 
   /// Creates a painter with dots scaled to the font size `em`. Reduced motion disables dot trails.
@@ -30,19 +32,20 @@ public final class MessagePainter {
     this.palette = palette;
     radius = Math.clamp(em * 0.66, SMALLEST_RADIUS, 15);
     hasTails = !isMotionReduced;
-    filled = filled(radius);
-    merged = filled(MERGED * radius);
     double small = Math.max(2.2, 0.36 * radius);
     faint = new Stamp(small, (surface, x, y) -> surface.disc(x, y, small, palette.link()));
   }
 
-  private Stamp filled(double size) {
+  private record Look(int argb, boolean isMerged) {}
+
+  private Stamp filled(Look look) {
+    double size = (look.isMerged() ? MERGED : 1) * radius;
     double outline = size + Math.max(1, radius * 0.22);
     return new Stamp(
         outline,
         (surface, x, y) -> {
           surface.disc(x, y, outline, palette.background());
-          surface.disc(x, y, size, palette.ink());
+          surface.disc(x, y, size, look.argb());
         });
   }
 
@@ -51,11 +54,14 @@ public final class MessagePainter {
     return radius;
   }
 
-  public void paint(Surface surface, FlightTable flights, long clusterNanos) {
+  /// Paints either the dots that land, or the faint ones.
+  public void paint(Surface surface, FlightTable flights, boolean areLanding, long clusterNanos) {
     for (var index = flights.size() - 1; index >= 0; index--) {
       var dot = index;
       var fraction = flights.fraction(dot, clusterNanos);
-      if (!flights.isGone(dot, fraction) && flights.token(dot) == null) {
+      if (flights.lands(dot) == areLanding
+          && !flights.isGone(dot, fraction)
+          && flights.token(dot) == null) {
         surface.faded(flights.opacity(dot, fraction), () -> paint(surface, flights, dot, fraction));
       }
     }
@@ -63,7 +69,11 @@ public final class MessagePainter {
 
   private void paint(Surface surface, FlightTable flights, int dot, double fraction) {
     var at = flights.route(dot).at(fraction);
-    var stamp = !flights.lands(dot) ? faint : flights.count(dot) > 1 ? merged : filled;
+    var stamp =
+        flights.lands(dot)
+            ? filled.computeIfAbsent(
+                new Look(argb(flights, dot), flights.count(dot) > 1), this::filled)
+            : faint;
     if (flights.size() > MAX_TAILS) {
       surface.stamp(stamp, at.x(), at.y());
       return;
@@ -74,13 +84,23 @@ public final class MessagePainter {
     stamp.draw(surface, at.x(), at.y());
   }
 
-  /// Emphasises the links that carry new state, for graphs whose links are otherwise faint.
-  void paintActiveLinks(Surface surface, FlightTable flights) {
+  /// Draws the way that each message with news has come, where links are otherwise faint or hidden.
+  void paintActiveLinks(Surface surface, FlightTable flights, long clusterNanos) {
     for (var dot = 0; dot < flights.size(); dot++) {
-      if (flights.lands(dot)) {
-        flights.route(dot).draw(surface, 1.2, palette.link());
+      double fraction = flights.fraction(dot, clusterNanos);
+      double passed =
+          flights.token(dot) == null ? fraction : Math.min(1, fraction / Motion.AT_CARD);
+      if (flights.lands(dot) && passed > 0) {
+        flights
+            .route(dot)
+            .part(0, passed)
+            .draw(surface, Math.max(1.2, radius / 4), argb(flights, dot));
       }
     }
+  }
+
+  private int argb(FlightTable flights, int dot) {
+    return BadgePainter.argb(flights.colour(dot), palette);
   }
 
   private void tail(Surface surface, FlightTable flights, int dot, double fraction) {
@@ -95,7 +115,10 @@ public final class MessagePainter {
       var t = (double) i / steps;
       var at = head.toward(tip, t);
       surface.disc(
-          at.x(), at.y(), 0.8 * radius * (1 - 0.65 * t), Argb.faded(palette.ink(), 0.16 * (1 - t)));
+          at.x(),
+          at.y(),
+          0.8 * radius * (1 - 0.65 * t),
+          Argb.faded(argb(flights, dot), 0.16 * (1 - t)));
     }
   }
 }

@@ -37,7 +37,7 @@ public final class Motion {
   private static final double LIFTED = 0.15;
 
   /// The message leaves its link only once a lossy link can no longer lose it.
-  private static final double AT_CARD = 0.6;
+  static final double AT_CARD = 0.6;
 
   private static final double DOCKED = 0.68;
 

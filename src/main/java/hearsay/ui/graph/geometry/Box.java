@@ -87,9 +87,8 @@ public record Box(double x, double y, double width, double height) {
         height);
   }
 
-  /// The point where the line from the box's centre to `target` leaves the node drawn in the box: a
-  /// disc if the box is square, and otherwise a card with rounded corners. If `target` is inside
-  /// the box, the centre is returned.
+  /// The point where the line from the box's centre to `target` leaves the card drawn in the box,
+  /// whose corners are rounded. If `target` is inside the box, the centre is returned.
   public Point exitToward(Point target) {
     var center = center();
     var dx = Math.abs(target.x() - center.x());
@@ -98,7 +97,7 @@ public record Box(double x, double y, double width, double height) {
     if (fraction >= 1) {
       return center;
     }
-    var radius = Math.min(width, height) * (width == height ? 0.5 : CORNER);
+    var radius = Math.min(width, height) * CORNER;
     var cornerX = width / 2 - radius;
     var cornerY = height / 2 - radius;
     if (fraction * dx >= cornerX && fraction * dy >= cornerY) {

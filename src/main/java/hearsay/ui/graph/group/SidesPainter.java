@@ -209,10 +209,10 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     var margin = tintMargin(card);
     var halo = card.grown(margin);
     var colour = palette.sideEdge(side);
-    fill(surface, halo, isDisc ? halo.width() / 2 : 2 * margin, colour);
+    fill(surface, halo, isDisc ? halo.width() / 4 : 2 * margin, colour);
     if (card.height() >= LETTERED_HEIGHT && (isDisc || tinted.name().isEmpty())) {
       var radius = Math.clamp(0.24 * card.height(), 0.8 * smallest, 15);
-      var inset = isDisc ? 0.04 * card.width() : -0.45 * radius;
+      var inset = -0.45 * radius;
       var at = new Point(card.x() + inset, card.y() + inset);
       surface.disc(at.x(), at.y(), radius, palette.ink());
       var letter = Group.letter(side);

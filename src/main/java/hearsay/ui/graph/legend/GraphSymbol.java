@@ -180,10 +180,15 @@ public enum GraphSymbol {
       case WRONG ->
           surface.box(middle.x(), middle.y(), 1.4 * em, 0.8 * em, 0.4 * em, 2, palette.cut());
       case DISCS -> {
-        surface.ring(middle.x() - 1.5 * em, middle.y(), 0.55 * em, 1.5, palette.link());
-        surface.wedge(middle.x(), middle.y(), 0.55 * em, 0, 0.5, palette.node(0));
-        surface.ring(middle.x(), middle.y(), 0.55 * em, 1.5, palette.link());
-        surface.disc(middle.x() + 1.5 * em, middle.y(), 0.6 * em, palette.good());
+        surface.box(middle.x(), middle.y(), 0.85 * em, 0.85 * em, 0.35 * em, 1.5, palette.link());
+        surface.box(
+            middle.x() - 0.3 * em,
+            middle.y() + 0.5 * em,
+            0.3 * em,
+            0.15 * em,
+            1,
+            0,
+            palette.node(0));
       }
       case OPERATION, DELTA, PAIR, CART, WHOLE, REPAIR, BAR, REQUEST, REPLY -> {
         var bounds = badges.bounds(content(), middle);
@@ -192,7 +197,7 @@ public enum GraphSymbol {
       }
       case SIDES -> paintSides(surface, palette, middle, em);
       case COMPARED -> paintWord(surface, "3 > 1", middle, em, palette.node(0));
-      case NEWS, OLD -> dots.paint(surface, dot(segment), DOT_AT);
+      case NEWS, OLD -> dots.paint(surface, dot(segment), this == NEWS, DOT_AT);
       case LOST -> LossSign.paint(surface, palette, middle, dots.radius(), 0);
       case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> {}
     }
@@ -272,6 +277,6 @@ public enum GraphSymbol {
     return new FlightTable(
         List.of(
             new FlightTable.Dot(
-                LINK, 1, this == NEWS, false, new Route(segment), 0, 100, frame, 0, null)));
+                LINK, 1, this == NEWS, 0, false, new Route(segment), 0, 100, frame, 0, null)));
   }
 }

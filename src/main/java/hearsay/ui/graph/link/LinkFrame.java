@@ -20,18 +20,17 @@ public record LinkFrame(
     List<LinkLine> lines, Set<Link> pairs, Set<Link> gap, Map<Link, Box> marks) {
   public static final LinkFrame EMPTY = new LinkFrame(List.of(), Set.of(), Set.of(), Map.of());
 
-  /// The link count above which only connected or cut links are drawn.
+  /// The link count above which idle links are left out, unless they form a sparse shape.
   public static final int MAX_STRONG = 150;
 
-  /// If more links than this are connected, those that the broadcast tree makes redundant are
-  /// hidden.
-  static final int MAX_FAINT = 600;
+  /// Idle links recede if there are more than this for each card. A mesh of six has as many.
+  private static final double MAX_PER_CARD = 2.5;
 
   /// If more links than this cross the gaps between islands, one-way cuts are faint too.
   static final int MAX_PLAIN_IN_GAP = 12;
 
-  /// Of more cut links than this between islands, only a sample is drawn.
-  static final int MAX_IN_GAP = 240;
+  /// About this many of the links between islands are drawn, if the links are thinned.
+  static final int MAX_IN_GAP = 36;
 
   /// If more cut links than this are visible, they are drawn thin, pale and without a mark.
   static final int MAX_DETAILED_CUTS = 60;
@@ -46,6 +45,27 @@ public record LinkFrame(
   /// Whether there are too many links to draw them all.
   public boolean isThinned() {
     return count() > MAX_STRONG;
+  }
+
+  /// The opacity of an idle link, which falls as the links outgrow the cards. It is 1 if they are
+  /// thinned instead.
+  double idleOpacity() {
+    long cards =
+        lines.stream()
+            .flatMap(it -> Stream.of(it.pair().from(), it.pair().to()))
+            .distinct()
+            .count();
+    return isThinned() ? 1 : Math.min(1, Math.pow(MAX_PER_CARD * cards / Math.max(1, count()), 2));
+  }
+
+  /// Whether idle links are left out.
+  public boolean hidesIdle() {
+    return lines.size() + gap.size() < count();
+  }
+
+  /// Whether idle links are pale or left out.
+  public boolean isCrowded() {
+    return isThinned() || (!lines.isEmpty() && idleOpacity() < 1);
   }
 
   /// Returns the line of a link in either direction, if it is drawn.

@@ -11,6 +11,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.Island;
 import hearsay.ui.graph.model.LinkWeight;
+import hearsay.ui.graph.model.Trail;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,12 +21,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// A factory that builds a [LinkFrame] from a snapshot.
 public final class LinkFrames {
   private static final Comparator<LinkLine> BY_NAMES =
       Comparator.comparing((LinkLine line) -> line.pair().from())
           .thenComparing(line -> line.pair().to());
+
+  /// The most links for each node that form a shape, as those of a grid do.
+  private static final int MAX_SHAPE_LINKS = 2;
+
+  /// The most links that a large cluster draws behind the calls of a round.
+  private static final int MAX_BACKDROP = 600;
 
   private LinkFrames() {}
 
@@ -34,8 +42,13 @@ public final class LinkFrames {
   /// @param selected the node whose links are emphasised; empty for none
   /// @param isPreview whether the broadcast tree previews an update that has not been made yet
   public record Emphasis(
-      String selected, BroadcastPaths paths, boolean isPreview, boolean hidesFaults) {
-    public static final Emphasis NONE = new Emphasis("", BroadcastPaths.NONE, false, false);
+      String selected, BroadcastPaths paths, boolean isPreview, boolean hidesFaults, Trail trail) {
+    boolean selects(Link pair) {
+      return pair.from().equals(selected) || pair.to().equals(selected);
+    }
+
+    public static final Emphasis NONE =
+        new Emphasis("", BroadcastPaths.NONE, false, false, Trail.NONE);
   }
 
   /// The pairs of cards that are linked in at least one direction.
@@ -61,19 +74,25 @@ public final class LinkFrames {
   public static LinkFrame of(
       ClusterSnapshot snapshot, Set<Link> pairs, CardPlan plan, Emphasis emphasis) {
     var isThinned = pairs.size() > LinkFrame.MAX_STRONG;
-    var gap = gap(snapshot, pairs, plan);
-    var every = Math.ceilDiv(gap.size(), LinkFrame.MAX_IN_GAP);
+    var crossing = crossing(snapshot, pairs, plan);
+    var gap =
+        crossing.stream()
+            .filter(pair -> isSevered(snapshot, pair) || isSevered(snapshot, pair.reversed()))
+            .collect(Collectors.toSet());
+    var every = isThinned ? Math.ceilDiv(crossing.size(), LinkFrame.MAX_IN_GAP) : 1;
+    var sample = crossing.stream().filter(it -> isSampled(it, every)).collect(Collectors.toSet());
+    var drawn = isThinned ? worthDrawing(snapshot, plan, emphasis) : new HashSet<>(pairs);
+    drawn.removeIf(pair -> gap.contains(pair) && !emphasis.paths().isTreeEdge(pair));
+    drawn.addAll(sample);
     var lines = new ArrayList<LinkLine>();
-    for (var pair : isThinned ? worthDrawing(snapshot, plan, emphasis) : pairs) {
-      if (every > 1
-          && gap.contains(pair)
-          && !isSampled(pair, every)
-          && !emphasis.paths().isTreeEdge(pair)) {
-        continue;
-      }
+    for (var pair : drawn) {
       var route = plan.route(pair);
       if (route != null) {
-        lines.add(line(snapshot, plan.collapsed(), pair, route, emphasis, isThinned));
+        var idle =
+            !isThinned
+                ? null
+                : isShape(snapshot) || sample.contains(pair) ? LinkWeight.FAINT : LinkWeight.TRAIL;
+        lines.add(line(snapshot, plan.collapsed(), pair, route, emphasis, idle));
       }
     }
     lines.sort(BY_NAMES);
@@ -81,8 +100,8 @@ public final class LinkFrames {
     return new LinkFrame(lines, isThinned ? pairs : Set.of(), gap, marks);
   }
 
-  /// Returns the cut links between sides that are told apart by islands, or are too many for that.
-  private static Set<Link> gap(ClusterSnapshot snapshot, Set<Link> pairs, CardPlan plan) {
+  /// Returns the links between sides that are told apart by islands, or are too many for that.
+  private static Set<Link> crossing(ClusterSnapshot snapshot, Set<Link> pairs, CardPlan plan) {
     var sideOf = new HashMap<String, Integer>();
     plan.islands().forEach(it -> it.cards().forEach(card -> sideOf.put(card, it.side())));
     if (snapshot.groups().size() > Island.MAX_SIDES) {
@@ -92,7 +111,6 @@ public final class LinkFrames {
         ? Set.of()
         : pairs.stream()
             .filter(pair -> !Objects.equals(sideOf.get(pair.from()), sideOf.get(pair.to())))
-            .filter(pair -> isSevered(snapshot, pair) || isSevered(snapshot, pair.reversed()))
             .collect(Collectors.toSet());
   }
 
@@ -107,44 +125,50 @@ public final class LinkFrames {
         == 0;
   }
 
+  /// Returns the links of a crowd that are cut, have carried news, or are emphasised.
   private static Set<Link> worthDrawing(
       ClusterSnapshot snapshot, CardPlan plan, Emphasis emphasis) {
     // A mesh's links say nothing, and would drown the calls of a round.
+    var isMesh = snapshot.topology().equalsIgnoreCase("mesh");
     var isInRounds = snapshot.rounds().isOn();
-    var isSparse =
-        !snapshot.topology().equalsIgnoreCase("mesh")
-            && snapshot.links().size() <= 2 * LinkFrame.MAX_FAINT;
-    var cut = new HashSet<Link>();
-    var busy = new HashSet<Link>();
+    var areAllDrawn =
+        !isMesh && (isInRounds ? snapshot.links().size() <= 2 * MAX_BACKDROP : isShape(snapshot));
+    var drawn = new HashSet<Link>();
     for (var link : snapshot.links().values()) {
-      if (link.faults().isSevered()) {
-        cut.add(pair(link, plan));
-      } else if (isInRounds ? isSparse : link.openSockets() > 0) {
-        busy.add(pair(link, plan));
+      var isInUse = !isInRounds && link.openSockets() > 0;
+      if (areAllDrawn
+          || link.faults().isSevered()
+          || (isInUse && emphasis.paths().isTreeEdge(link.link()))
+          || ((isInUse || !isMesh) && emphasis.selects(link.link()))) {
+        drawn.add(pair(link, plan));
       }
     }
-    var paths = emphasis.paths();
-    if (busy.size() > LinkFrame.MAX_FAINT) {
-      busy.removeIf(pair -> paths.reachesBoth(pair) && thinned(pair, emphasis) == LinkWeight.FAINT);
-    }
-    busy.addAll(cut);
-    return busy;
+    emphasis.trail().hops().stream()
+        .filter(hop -> snapshot.links().containsKey(hop.link()))
+        .forEach(hop -> drawn.add(plan.collapsed().drawn(hop.link()).undirected()));
+    return drawn;
   }
 
+  private static boolean isShape(ClusterSnapshot snapshot) {
+    return snapshot.links().size() <= 2 * MAX_SHAPE_LINKS * snapshot.nodes().size();
+  }
+
+  /// @param idle the weight of the link in a crowd, unless it is emphasised; null if there is no
+  ///   crowd
   private static LinkLine line(
       ClusterSnapshot snapshot,
       CollapsedNodes collapsed,
       Link pair,
       Route route,
       Emphasis emphasis,
-      boolean isThinned) {
+      @Nullable LinkWeight idle) {
     var forward = state(snapshot, collapsed, pair);
     var backward = state(snapshot, collapsed, pair.reversed());
     var isCut = forward == LinkState.SEVERED || backward == LinkState.SEVERED;
     var weight =
-        (isCut && !emphasis.paths().isTreeEdge(pair)) || !isThinned
+        (isCut && !emphasis.paths().isTreeEdge(pair)) || idle == null
             ? weight(pair, emphasis, isCut)
-            : thinned(pair, emphasis);
+            : thinned(pair, emphasis, idle);
     return new LinkLine(
         pair,
         route,
@@ -180,11 +204,9 @@ public final class LinkFrames {
     return isAny;
   }
 
-  private static LinkWeight thinned(Link pair, Emphasis emphasis) {
-    var isSelected =
-        pair.from().equals(emphasis.selected()) || pair.to().equals(emphasis.selected());
+  private static LinkWeight thinned(Link pair, Emphasis emphasis, LinkWeight idle) {
     if (!emphasis.paths().isTreeEdge(pair)) {
-      return isSelected ? LinkWeight.SELECTED : LinkWeight.FAINT;
+      return emphasis.selects(pair) ? LinkWeight.SELECTED : idle;
     }
     var weight = emphasis.paths().weight(pair, emphasis.isPreview());
     return weight == LinkWeight.NEXT ? weight : LinkWeight.TREE;
@@ -193,7 +215,8 @@ public final class LinkFrames {
   private static LinkWeight weight(Link pair, Emphasis emphasis, boolean isCut) {
     var weight = emphasis.paths().weight(pair, emphasis.isPreview());
     var isOnTree = weight == LinkWeight.EAGER && emphasis.paths().isTree() && !isCut;
-    return isOnTree ? LinkWeight.TREE : weight;
+    var isSelected = weight != LinkWeight.NEXT && !isCut && emphasis.selects(pair);
+    return isOnTree ? LinkWeight.TREE : isSelected ? LinkWeight.SELECTED : weight;
   }
 
   private static LinkFaults faults(ClusterSnapshot snapshot, Link link) {

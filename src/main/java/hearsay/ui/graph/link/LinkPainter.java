@@ -11,7 +11,6 @@ import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.LinkWeight;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -26,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
-  /// The total opacity shared among the drawn links. The more links, the paler each faint link is.
-  private static final double FAINT_OPACITY_BUDGET = 80;
+  private static final double FAINT_OPACITY = 0.45;
 
   /// If the mean link length is below this many pixels, links rarely overlap and are drawn darker.
   private static final double SHORT_LINK = 100;
@@ -36,12 +34,6 @@ public final class LinkPainter {
 
   /// The edge count above which the broadcast tree is drawn paler, so that its edges stay distinct.
   private static final double TREE_OPACITY_BUDGET = 150;
-
-  /// The opacity factor of faint links between nodes that the broadcast tree reaches.
-  private static final double BESIDE_TREE = 0.55;
-
-  /// The opacity factor of faint links between nodes that the broadcast tree does not reach.
-  private static final double BEYOND_TREE = 1.1;
 
   /// The minimum width of a link in projector mode, in pixels. However a line of this width crosses
   /// the pixel grid, some pixels get its full colour.
@@ -72,6 +64,7 @@ public final class LinkPainter {
   private static final double MAX_GAP_OPACITY = 0.6;
 
   private final Palette palette;
+  private final boolean isProjector;
 
   /// The unit of the marks and labels on links, in pixels.
   private final double thickness;
@@ -86,6 +79,7 @@ public final class LinkPainter {
 
   public LinkPainter(Palette palette, double em, boolean isProjector) {
     this.palette = palette;
+    this.isProjector = isProjector;
     // Both sizes level off, and grow again only on very large screens.
     var scaled = Math.clamp(em * 0.18, 1, Math.max(3.2, em * 0.1));
     this.thickness = isProjector ? Math.max(PROJECTOR_THICKNESS, scaled) : scaled;
@@ -102,19 +96,15 @@ public final class LinkPainter {
   public void paintLines(Surface surface, LinkFrame frame, ProcessNames names) {
     var shown = frame.lines().stream().filter(line -> !frame.isFaintCut(line)).toList();
     paintFaintCuts(surface, frame, names, frame.lines().size() - shown.size());
-    var opacity = Math.clamp(FAINT_OPACITY_BUDGET / Math.max(1, shown.size()), 0.04, 0.25);
     var length =
         shown.stream().mapToDouble(line -> line.route().length()).average().orElse(SHORT_LINK);
     var clear = Math.clamp(SHORT_LINK / Math.max(1, length), 1, MAX_SHORT_BOOST);
     var branches = frame.lines().stream().filter(line -> line.weight() == LinkWeight.TREE).toList();
-    var reached = new HashSet<String>();
-    branches.forEach(line -> Collections.addAll(reached, line.pair().from(), line.pair().to()));
-    var beside = Argb.faded(palette.link(), opacity * BESIDE_TREE);
-    var alone = Argb.faded(palette.link(), opacity * (branches.isEmpty() ? clear : BEYOND_TREE));
     frame.lines().stream()
         .filter(line -> line.weight() == LinkWeight.FAINT)
-        .forEach(line ->
-            line.route().draw(surface, 1, reached.contains(line.pair().from()) ? beside : alone));
+        .forEach(line -> line.route().draw(surface, 1, Argb.faded(palette.link(), FAINT_OPACITY)));
+    // A projector washes out pale lines.
+    var idle = Argb.faded(palette.link(), Math.pow(frame.idleOpacity(), isProjector ? 0.7 : 1));
     var tree =
         Argb.faded(palette.muted(), clear * TREE_OPACITY_BUDGET / Math.max(1, branches.size()));
     var cuts = shown.stream().filter(LinkLine::isCut).toList();
@@ -132,7 +122,8 @@ public final class LinkPainter {
     shown.stream()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
         .forEach(line ->
-            surface.named(() -> names.in(name(line)), () -> line(surface, line, tree, frame)));
+            surface.named(
+                () -> names.in(name(line)), () -> line(surface, line, idle, tree, frame)));
   }
 
   private void paintFaintCuts(Surface surface, LinkFrame frame, ProcessNames names, int count) {
@@ -200,7 +191,7 @@ public final class LinkPainter {
         .collect(Collectors.joining(", "));
   }
 
-  private void line(Surface surface, LinkLine line, int tree, LinkFrame frame) {
+  private void line(Surface surface, LinkLine line, int idle, int tree, LinkFrame frame) {
     if (line.route().length() == 0) {
       return;
     }
@@ -215,7 +206,7 @@ public final class LinkPainter {
     } else if (line.isDown()) {
       line.route().dashes(surface, thickness * 0.6, 1.5, 7, palette.link());
     } else {
-      open(surface, line, tree, thin * (frame.isThinned() ? 1.25 : 2.4));
+      open(surface, line, idle, tree, thin * (frame.isThinned() ? 1.25 : 2.4));
     }
   }
 
@@ -231,7 +222,7 @@ public final class LinkPainter {
         route.reversed().part(0, Math.max(1 - at - reach, MIN_STUB * (1 - at))));
   }
 
-  private void open(Surface surface, LinkLine line, int tree, double treeFactor) {
+  private void open(Surface surface, LinkLine line, int idle, int tree, double treeFactor) {
     var strokes = new LinkStrokes(surface, line.degradation(), thickness);
     if (line.degradation().directions() != LinkDegradation.Directions.BOTH) {
       var isForward = line.degradation().directions() == LinkDegradation.Directions.FORWARD;
@@ -239,8 +230,13 @@ public final class LinkPainter {
       return;
     }
     switch (line.weight()) {
-      case FAINT -> {}
-      case LAZY, EAGER, SELECTED -> strokes.draw(line.route(), thin, palette.link());
+      case FAINT, TRAIL -> {}
+      case LAZY, EAGER ->
+          strokes.draw(
+              line.route(),
+              thin,
+              line.degradation().equals(LinkDegradation.NONE) ? idle : palette.link());
+      case SELECTED -> strokes.draw(line.route(), thin, palette.link());
       case BACKDROP ->
           strokes.draw(line.route(), thin, Argb.faded(palette.link(), BACKDROP_OPACITY));
       case BAND ->

@@ -106,14 +106,6 @@ public record BroadcastPaths(String origin, Set<Link> eager, Map<String, String>
     return !parents.isEmpty();
   }
 
-  public boolean reachesBoth(Link pair) {
-    return reaches(pair.from()) && reaches(pair.to());
-  }
-
-  private boolean reaches(String node) {
-    return node.equals(origin) || parents.containsKey(node);
-  }
-
   public boolean isTreeEdge(Link pair) {
     return pair.from().equals(parents.get(pair.to())) || pair.to().equals(parents.get(pair.from()));
   }

@@ -8,7 +8,9 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
+import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.CartText;
 import hearsay.journal.description.Description;
@@ -16,6 +18,7 @@ import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Description.Row;
+import hearsay.journal.description.Entry;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.ExpectedValue;
 import hearsay.journal.description.NumberText;
@@ -30,6 +33,7 @@ import hearsay.ui.graph.model.CartContent.Slot;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -48,6 +52,7 @@ public final class CardContents {
   private final CardMarks marks;
   private final Unconfirmed unconfirmed;
   private final PrintedStates printed;
+  private final Map<StateHash, CardContent> ofCrowd = new HashMap<>();
 
   public CardContents(
       ClusterSnapshot snapshot, Replicas replicas, CardMarks marks, Unconfirmed unconfirmed) {
@@ -69,10 +74,12 @@ public final class CardContents {
         || (node.isExternal() && !node.shownHash().equals(node.state().hash()))) {
       return new CardContent(List.of(), cart(node, List.of(), List.of()), "", 0, 0);
     }
-    // Describing each node of a large cluster would be slow, and its cards have no room for rows.
+    // Describing each node of a large cluster would be slow, so equal states share one row.
     if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES || node.isTraced()) {
       var hasProgress = node.isRunning() && node.state().rule().type().hasHistory();
-      return hasProgress ? CardContent.of(List.of(Slice.progress(slices))) : CardContent.NONE;
+      return hasProgress
+          ? ofCrowd.computeIfAbsent(node.state().hash(), _ -> brief(node.state(), slices))
+          : CardContent.NONE;
     }
     var described = Description.of(node, replicas).rows();
     var earlier = earlier(node);
@@ -88,6 +95,16 @@ public final class CardContents {
         correction(node),
         printed.differsAt(),
         buffered.map(all -> all.buffer(node).buffered().size()).orElse(0));
+  }
+
+  /// Returns a counter's entries if they are few, and else a bar of the updates that others lack.
+  private CardContent brief(ReplicaState state, List<Slice> slices) {
+    var row =
+        state instanceof PnCounter counter && counter.size() <= Replicas.MAX_ROW_ENTRIES
+            ? new Row(
+                Kind.ENTRIES, "", "", replicas.entries(state).stream().map(Entry::cell).toList())
+            : Slice.progress(slices);
+    return CardContent.of(List.of(row));
   }
 
   /// Whether a card shows a version. Operations have none, unless a lesson hides the rule. Gossip

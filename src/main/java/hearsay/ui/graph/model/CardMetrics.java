@@ -127,6 +127,11 @@ public record CardMetrics(
     return (bufferLines() + 1) * Math.rint(BUFFER_LINE_EMS * em) + 0.25 * em;
   }
 
+  /// The radius of the card's corners. `cards.css` has it too.
+  public double corner() {
+    return (size == CardSize.DOT ? 0.55 : 0.9) * em;
+  }
+
   public double area() {
     return width * height;
   }

@@ -233,8 +233,8 @@ public record CardModel(
     return shade == null ? role.text() : shade.shortText();
   }
 
-  /// The slices on the node's disc. They would hide a shade, or a role's colour or square.
-  public List<Slice> discSlices() {
+  /// The slices on a tiny card. They would hide a shade, or a role's colour or square.
+  public List<Slice> tinySlices() {
     return shade != null || hasRoleColour() || role == GossipRole.STOPPED ? List.of() : slices;
   }
 

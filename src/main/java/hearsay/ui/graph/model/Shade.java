@@ -58,15 +58,6 @@ public record Shade(int round, GossipStyle style, double strength) {
     return ROUNDS.get("heard", round);
   }
 
-  /// Returns what a node's disc shows. After a single +1, every node with a shade has the value 1,
-  /// so the disc names the round instead, as in "r3".
-  public static String discText(CardModel card) {
-    var shade = card.shade();
-    return shade != null && card.shortValue().equals("1") && card.harmText().isEmpty()
-        ? ROUNDS.get("heard.disc", shade.round)
-        : card.shortValue();
-  }
-
   /// Names the round on the edge of a card, as in "round 3".
   public String shortText() {
     return ROUNDS.get("heard.short", round);

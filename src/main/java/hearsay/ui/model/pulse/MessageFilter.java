@@ -27,11 +27,8 @@ public final class MessageFilter {
   /// all its messages.
   private static final int MAX_REPLAYED = 1_000;
 
-  /// In a larger cluster, the sides are compared only once a frame.
-  private static final int MAX_WALKED_NODES = 30;
-
-  /// In a larger cluster, *Inside* draws no more routine messages than the graph does.
-  static final int MAX_INSIDE_NODES = 12;
+  /// In a larger cluster, routine messages would hide the news, so they are drawn only on request.
+  private static final int MAX_NODES = 12;
 
   /// Which routine messages are wanted.
   public enum Mode {
@@ -81,16 +78,17 @@ public final class MessageFilter {
     }
     // An imported trace has no sides, in manual mode every message is the user's, and in rounds the
     // useless calls are half of the story.
+    var isCrowd = now.nodes().size() > MAX_NODES;
     var isAll =
         mode == Mode.ALL
             || now.isManual()
             || now.rounds().isOn()
             || now.groups().isEmpty()
-            || (isInside && mode != Mode.NONE && now.nodes().size() <= MAX_INSIDE_NODES);
+            || (isInside && mode != Mode.NONE && !isCrowd);
     var next =
         new ShownMessages(
             isAll,
-            isAll || mode == Mode.NONE ? Map.of() : catchUps,
+            isAll || isCrowd || mode == Mode.NONE ? Map.of() : catchUps,
             selected,
             isInside,
             mode == Mode.ALL || mode == Mode.CATCHING_UP);
@@ -141,7 +139,7 @@ public final class MessageFilter {
   /// Compares the sides before and after every cause of a catch-up, so that the result does not
   /// depend on how the entries fall into frames.
   private void walk(ClusterSnapshot before, List<JournalEntry> entries, ClusterSnapshot now) {
-    var isWalked = now.nodes().size() <= MAX_WALKED_NODES && entries.size() <= MAX_REPLAYED;
+    var isWalked = now.nodes().size() <= MAX_NODES && entries.size() <= MAX_REPLAYED;
     var at = before;
     int from = 0;
     for (int to = 1; isWalked && to < entries.size(); to++) {

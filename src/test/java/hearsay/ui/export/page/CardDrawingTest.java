@@ -34,8 +34,7 @@ class CardDrawingTest {
     var cells = List.of(new Cell("n1", "2", 0, 2), new Cell("n2", "1000", 1, 1000));
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
-        new CardState(
-            "1002", "1002", "", content, "", "", "", GossipRole.NONE, false, false, false, "");
+        new CardState("1002", "", content, "", "", "", GossipRole.NONE, false, false, false, "");
 
     var face = drawing(size, width, height, List.of("n1")).face(state);
 

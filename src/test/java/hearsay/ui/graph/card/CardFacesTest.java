@@ -106,6 +106,15 @@ class CardFacesTest {
   }
 
   @Test
+  void aLoneEntryIsNotStretchedAcrossItsCard() throws Exception {
+    for (var size : COUNTERS) {
+      var entry = bounds(card(Rule.PN, "nodes 12; n1+1", size), ".entry");
+
+      assertThat(entry.getWidth()).as("%s", size).isLessThan(1.5 * entry.getHeight());
+    }
+  }
+
+  @Test
   void usingAnEntryMovesNone() throws Exception {
     assertThat(entries("nodes 3; n2+1>m1; m1>n1").stream().map(it -> bounds(it, ".entry")))
         .isEqualTo(entries("nodes 3; n1>m1").stream().map(it -> bounds(it, ".entry")).toList());

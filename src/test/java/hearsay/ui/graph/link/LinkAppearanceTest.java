@@ -59,7 +59,7 @@ class LinkAppearanceTest {
   }
 
   @Test
-  void linksEndOnTheRimOfADiscFromEveryDirection() {
+  void linksEndOnTheRoundedRimOfASquareCardFromEveryDirection() {
     var center = new Point(0, 0);
     for (var degrees = 0; degrees < 360; degrees += 5) {
       var angle = Math.toRadians(degrees);
@@ -67,8 +67,10 @@ class LinkAppearanceTest {
 
       var link = Segment.between(Box.around(center, 60, 60), Box.around(other, 60, 60));
 
-      assertThat(link.start().distance(center)).isCloseTo(30, within(1e-6));
-      assertThat(link.end().distance(other)).isCloseTo(30, within(1e-6));
+      var end = link.start();
+      var inside = new Point(Math.clamp(end.x(), -15, 15), Math.clamp(end.y(), -15, 15));
+      assertThat(end.distance(inside)).isCloseTo(15, within(1e-6));
+      assertThat(link.end().distance(other)).isCloseTo(end.distance(center), within(1e-6));
     }
   }
 

@@ -13,6 +13,7 @@ import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.BroadcastPaths;
+import hearsay.ui.graph.model.Trail;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -69,7 +70,7 @@ class LinkFramesTest {
   }
 
   @Test
-  void amongManyLinksOnlyTheCutAndThoseWithSocketsAreDrawn() {
+  void amongManyLinksOnlyTheCutAndThoseOfTheSelectedNodeAreDrawn() {
     var world = GraphWorld.mesh(20).sever("n2", "n3").open("n1", "n4").open("n5", "n6");
 
     var frame = frame(world, "n1");
@@ -78,7 +79,7 @@ class LinkFramesTest {
     assertThat(frame.count()).isEqualTo(190);
     assertThat(frame.lines())
         .extracting(line -> line.pair() + " " + line.weight())
-        .containsExactlyInAnyOrder("n2→n3 EAGER", "n1→n4 SELECTED", "n5→n6 FAINT");
+        .containsExactlyInAnyOrder("n2→n3 EAGER", "n1→n4 SELECTED");
   }
 
   @Test
@@ -86,11 +87,11 @@ class LinkFramesTest {
     var world = GraphWorld.mesh(20).open("n1", "n4").open("n4", "n6").open("n8", "n9");
     world.tree("n1", "n4", "n1", true).tree("n4", "n6", "n1", true);
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
-    var interest = new LinkFrames.Emphasis("", ways, false, false);
+    var interest = new LinkFrames.Emphasis("", ways, false, false, Trail.NONE);
 
     assertThat(DrawnLinks.of(world.snapshot(), world.plan(), interest).lines())
         .extracting(line -> line.pair() + " " + line.weight())
-        .containsExactlyInAnyOrder("n1→n4 TREE", "n4→n6 TREE", "n8→n9 FAINT");
+        .containsExactlyInAnyOrder("n1→n4 TREE", "n4→n6 TREE");
   }
 
   @Test
@@ -160,7 +161,7 @@ class LinkFramesTest {
   void linkDoesNotWearFaultsThatAreToBeFound() {
     var world = GraphWorld.mesh(2);
     world.fault("n1", "n2", new LinkFaults(false, 0, 0, 0.99, 0, 0));
-    var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, true);
+    var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, true, Trail.NONE);
 
     assertThat(DrawnLinks.of(world.snapshot(), world.plan(), hunt).lines())
         .extracting(LinkLine::degradation)
@@ -169,24 +170,23 @@ class LinkFramesTest {
 
   private static LinkFrame frame(GraphWorld world, String selected) {
     var snapshot = world.snapshot();
-    var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false);
+    var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false, Trail.NONE);
     return DrawnLinks.of(snapshot, world.plan(), interest);
   }
 
   @Test
   void amongVeryManySocketsThoseAreLeftOutThatTheTreeMakesNeedless() {
     var world = GraphWorld.mesh(40).openAll().sever("n2", "n3");
-    assertThat(frame(world, "").lines()).hasSize(780);
 
     world.names.subList(1, 39).forEach(node -> world.tree("n1", node, "n1", true));
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
-    var interest = new LinkFrames.Emphasis("n9", ways, false, false);
+    var interest = new LinkFrames.Emphasis("n9", ways, false, false, Trail.NONE);
     var frame = DrawnLinks.of(world.snapshot(), world.plan(), interest);
 
-    var kept = Set.of("n1", "n9", "n40");
+    var kept = Set.of("n1", "n9");
     assertThat(frame.lines())
-        .as("the tree, the selected node, and who is not on the tree")
-        .hasSize(39 + 38 + 37 + 1)
+        .as("the tree, the selected node, and the cut")
+        .hasSize(38 + 38 + 1)
         .map(LinkLine::pair)
         .filteredOn(pair -> !kept.contains(pair.from()) && !kept.contains(pair.to()))
         .containsExactly(new Link("n2", "n3"));

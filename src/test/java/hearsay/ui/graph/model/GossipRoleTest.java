@@ -46,7 +46,7 @@ class GossipRoleTest {
     var card = firstCard(now, Lag.of(now));
 
     assertThat(card.slices()).isNotEmpty();
-    assertThat(card.discSlices()).isEmpty();
+    assertThat(card.tinySlices()).isEmpty();
   }
 
   @Test

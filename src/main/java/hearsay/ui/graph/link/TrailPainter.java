@@ -1,0 +1,89 @@
+package hearsay.ui.graph.link;
+
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.NodeNames;
+import hearsay.ui.draw.Argb;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Route;
+import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.Trail;
+import java.util.List;
+
+/// The painter of a [Trail]. Its arrows get thinner with each hop, as the branches of a tree do, so
+/// that the eye finds the way back to the origin, which has a frame and its amount.
+public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
+  /// The number of arrows that have the full width, and the full opacity. Beyond that, each further
+  /// hop makes them thinner and paler.
+  private static final double BOLD_ARROWS = 3;
+
+  private static final double OPAQUE_ARROWS = 20;
+
+  /// The width of the first hop, in pixels.
+  private double trunk() {
+    return Math.clamp(plan.metrics().height() / 12, 2.5, 5);
+  }
+
+  /// Paints the arrows, which belong under the cards.
+  public void paintHops(Surface surface) {
+    var hops = trail.hops();
+    int reached = hops.size(); // the number of hops that are no deeper than this one
+    for (int i = hops.size() - 1; i >= 0; i--) {
+      var hop = hops.get(i);
+      reached = hop.depth() < hops.get(reached - 1).depth() ? i + 1 : reached;
+      var route = plan.route(hop.link());
+      if (route != null && route.length() >= 1) {
+        double width = trunk() * Math.min(1, Math.sqrt(BOLD_ARROWS / reached));
+        double opacity = Math.clamp(OPAQUE_ARROWS / reached, 0.25, 1);
+        paintArrow(surface, route, Math.max(1, width), Argb.faded(colour(hop.colour()), opacity));
+      }
+    }
+  }
+
+  private static void paintArrow(Surface surface, Route route, double width, int argb) {
+    double head = Math.min(0.6 * route.length(), 6 + 3 * width);
+    var shaft = route.part(0, 1 - head / route.length());
+    var neck = shaft.end();
+    var tip = route.end();
+    shaft.draw(surface, width, argb);
+    surface.arrowhead(
+        neck.x(), neck.y(), tip.x() - neck.x(), tip.y() - neck.y(), 0.42 * head, argb);
+  }
+
+  /// Returns a value that is equal for as long as [#paintOrigins] draws the same.
+  public Object origins() {
+    return trail.origins().isEmpty() ? List.of() : List.of(palette, plan, trail.origins());
+  }
+
+  /// Marks the origins, which belongs above the cards.
+  public void paintOrigins(Surface surface) {
+    for (var origin : trail.origins()) {
+      var card = plan.find(origin.node());
+      if (card != null) {
+        var frame = card.grown(trunk() / 2);
+        var at = frame.center();
+        double corner = plan.metrics().corner() + trunk() / 2;
+        int argb = colour(origin.colour());
+        surface.box(at.x(), at.y(), frame.width() / 2, frame.height() / 2, corner, trunk(), argb);
+        if (!origin.amount().equals(Tally.ZERO)) {
+          paintAmount(surface, NodeNames.signed(origin.amount()), frame, argb);
+        }
+      }
+    }
+  }
+
+  /// The amount stands on the side of the card, where neither a name tag nor a button does.
+  private void paintAmount(Surface surface, String text, Box card, int argb) {
+    double size = Math.rint(Math.clamp(card.height() / 3, 14, 22));
+    double half = size * (0.3 * text.length() + 0.25);
+    double x = card.x() > 2 * half ? card.x() - 0.9 * half : card.right() + 0.9 * half;
+    double y = card.y() + 0.7 * size;
+    surface.box(x, y, half, 0.7 * size, 0.7 * size, 0, argb);
+    surface.text(text, x, y + 0.36 * size, Surface.Anchor.MIDDLE, size, true, palette.onNode());
+  }
+
+  private int colour(int index) {
+    return index < 0 ? palette.ink() : palette.node(index);
+  }
+}
