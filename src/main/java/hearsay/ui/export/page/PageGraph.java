@@ -170,11 +170,15 @@ final class PageGraph {
     var positions = new HashMap<String, double[]>();
     session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     var plans = new LinkedHashMap<Box, NavigableMap<Long, CardPlan>>();
-    for (var area : hasDiagram || end.rounds().isOn() ? SHARED_AREAS : AREAS) {
-      var usual =
-          ClusterLayout.plan(area.width(), area.height(), names, end, positions, text(area), false);
+    var areas = hasDiagram || end.rounds().isOn() ? SHARED_AREAS : AREAS;
+    for (var area : areas) {
       // Cards that the user has dragged keep their places.
       boolean isNarrow = isPhone(area) && positions.isEmpty();
+      // A phone's area changes with the words, and a crowd must not be shuffled for that.
+      var base = isNarrow && ClusterLayout.hasFreePlacement(end) ? areas.getLast() : area;
+      var usual =
+          ClusterLayout.plan(base.width(), base.height(), names, end, positions, text(area), false)
+              .stretchedDown(area.height() / base.height());
       plans.put(
           area,
           arranged(

@@ -114,6 +114,13 @@ public record CardPlan(
         .toList();
   }
 
+  /// Moves the cards of a plan without islands apart, as if its area were `factor` times as high.
+  public CardPlan stretchedDown(double factor) {
+    var moved = new LinkedHashMap<String, Box>();
+    boxes.forEach((name, box) -> moved.put(name, box.moved(0, (factor - 1) * box.center().y())));
+    return new CardPlan(metrics, moved, collapsed, collapsedMetrics, islands, bends);
+  }
+
   /// A copy snapped to whole pixels, so that text and edges are sharp.
   public CardPlan snapped() {
     var sharp = new LinkedHashMap<String, Box>();

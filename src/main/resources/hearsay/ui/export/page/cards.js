@@ -1,8 +1,11 @@
-// Shows the card or disc of a node, whose pictures are part of the data.
+// Shows the card of a node, whose pictures are part of the data.
 
-// The least diameter of a disc that has a name, and the largest font of a card's remarks.
+// The least width of a tiny card that has a name, and the largest font of a card's remarks.
 const NAMED_DISC = 36;
 const MAX_TAG = 22;
+
+// The font size of the name beside a card that has no room for it.
+const NAME_TAG = 14;
 
 const ROLL = { duration: 270, easing: 'ease-out' };
 const isMotionReduced = () => matchMedia('(prefers-reduced-motion)').matches;
@@ -28,15 +31,23 @@ function roll(value, oldText) {
     value.animate({ translate: ['0 0.4em', '0 0'], opacity: [0, 1] }, ROLL);
 }
 
+// A card that is too small for its name gets a tag while the words mention it.
+function tagName(card, box, title) {
+  const y = box.y < 2 * NAME_TAG ? box.height + NAME_TAG : -NAME_TAG / 2;
+  const tag = svg('text', card, { class: 'tag', x: box.width / 2, y, 'font-size': NAME_TAG });
+  tag.textContent = title;
+}
+
 // Entries that have changed since the time `since` are outlined.
-function showNode(node, time, since, isMoving) {
+function showNode(node, time, since, isMoving, words) {
   const { faces, names } = scene.shapes[layout.shape],
     { card, box } = node,
     state = stateOf(node, time),
     face = faces[valueAt(node.states, time)],
     before = faces[valueAt(node.states, since)] ?? face,
     part = node.parts && valueAt(node.parts, time);
-  if (!isNew(card, state, face, before, part)) return;
+  const isTagged = detailOf(layout) === DETAIL.dot && words.includes(state?.title);
+  if (!isNew(card, state, face, before, part, isTagged)) return;
   const oldValue = card.querySelector('.value')?.textContent;
   card.replaceChildren();
   card.setAttribute('class', state ? 'node ' + state.style : '');
@@ -45,6 +56,7 @@ function showNode(node, time, since, isMoving) {
   card.style.setProperty('--strength', `${state.strength ?? 0}%`);
   card.innerHTML = markup(face) + markup(names[valueAt(node.titles, time)]);
   card.prepend(Object.assign(svg('title'), { textContent: state.spoken || state.title }));
+  if (isTagged) tagName(card, box, state.title);
   for (const remark of card.querySelectorAll('.tag')) keepInside(remark, box.x);
   if (isMoving && layout.card !== 'dot') roll(card.querySelector('.value'), oldValue);
   if (before !== face) {

@@ -13,7 +13,7 @@ const HIGHLIGHT = 1200;
 // How long cards take to slide to other places, in milliseconds.
 const SLIDE = 500;
 
-// How much a plan's cards show. Only a large disc has a name.
+// How much a plan's cards show. Only the larger of the tiny ones have a name.
 const DETAIL = { dot: 0, namedDot: 1, small: 2, full: 3 };
 const detailOf = ({ card, boxes }) =>
   DETAIL[card === 'dot' && boxes.find(Boolean)?.width >= NAMED_DISC ? 'namedDot' : card];
@@ -108,7 +108,8 @@ function slideFrom(boxes) {
 function showGraph(time, press, isMoving) {
   chooseLayout(time, press, isMoving);
   const since = data.isStory ? press.from - 1 : time - HIGHLIGHT;
-  nodes.forEach(node => showNode(node, time, since, isMoving));
+  const words = (press.words ?? '').split(/[^\p{L}\p{N}]+/u);
+  nodes.forEach(node => showNode(node, time, since, isMoving, words));
   const links = valueAt(layout.links, time).picture,
     arrows = valueAt(scene.calls, time);
   if (isNew(lines, links)) lines.innerHTML = markup(links);

@@ -136,6 +136,36 @@ class PhonePageTest {
   }
 
   @Test
+  void aCrowdKeepsItsPlacesWhileTheWordsGrowAndNamesWhomTheyMention() throws Exception {
+    var story =
+        """
+        nodes 40; gossip push
+        caption: n15 hears first.
+        n15+1
+        ask: n3 is waiting. Some calls will be useless. Will every node hear of the update?
+        right: Yes, after some rounds
+        wrong: No, some will never hear
+        wrong: Only those that are near
+        round
+        """;
+    browser.open(browser.export(story), "");
+    var heights = new HashSet<String>();
+    var columns = new HashSet<String>();
+    var tags = new ArrayList<String>();
+
+    for (int press = 0; press < presses(); press++) {
+      assertThat(flaws(press)).as("press %d", press).isEmpty();
+      heights.add(browser.value("layout.height"));
+      columns.add(browser.value("nodes.map(it => it.box.x).join()"));
+      tags.addAll(browser.texts("#graph .tag"));
+    }
+
+    assertThat(heights).hasSizeGreaterThan(1);
+    assertThat(columns).hasSize(1);
+    assertThat(tags).containsOnly("n15", "n3");
+  }
+
+  @Test
   void aMergeTableKeepsItsDotsAndWhatEachSideHasSeen() throws Exception {
     var story =
         """
