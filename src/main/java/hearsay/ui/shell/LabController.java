@@ -157,12 +157,7 @@ public final class LabController {
   /// Returns the row below the stage: the steps, and the signs for history and a pause. The signs
   /// add no height, so they move no card.
   private HBox strip(Region... signs) {
-    var steps =
-        StepStrip.create(
-            viewModel.steps(),
-            viewModel.storyPlayer(),
-            viewModel.lessons(),
-            viewModel.appearance());
+    var steps = StepStrip.create(viewModel.steps(), viewModel.lessons(), viewModel.appearance());
     steps.setPrefWidth(0);
     HBox.setHgrow(steps, Priority.ALWAYS);
     var corner = new StackPane(signs);

@@ -60,11 +60,11 @@ class BackAndNextOnScreenTest {
   void theProjectorShowsOnlyTheStepsAndTheFrameOfHistory() {
     increment(2);
     push(KeyCode.PAGE_UP);
-    lab.until(() -> lab.isShown("#pastBanner") && lab.isShown("#storyCopy"));
+    lab.until(() -> lab.isShown("#pastBanner"));
 
     push(KeyCode.P);
 
-    lab.until(() -> !lab.isShown("#pastBanner") && !lab.isShown("#storyCopy"));
+    lab.until(() -> !lab.isShown("#pastBanner"));
     assertThat(lab.onFx(() -> lab.isShown(".past-frame"))).isTrue();
   }
 

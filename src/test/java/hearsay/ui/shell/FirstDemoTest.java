@@ -94,7 +94,7 @@ class FirstDemoTest {
 
   private void loseAnUpdate() {
     switchTo(Rule.VERSIONED);
-    click("#concurrent");
+    lab.choose("#menu-cluster", SHELL.text("updates"), SHELL.text("name.concurrent"));
     lab.untilSnapshot(now -> now.operations().value().intValue() == 2);
     untilValues(1, 1);
   }

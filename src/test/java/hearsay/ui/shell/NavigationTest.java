@@ -76,14 +76,14 @@ class NavigationTest {
 
   @Test
   void historyStaysAtTheLectureLevelAndKeepsItsControls() {
-    lab.click("#concurrent");
+    lab.run(lab.window().actions().get("name.concurrent")::run);
     lab.until(() -> lab.values().stream().allMatch(value -> value == 2));
 
     lab.robot().type(KeyCode.HOME);
 
     lab.until(
         () -> lab.text("#pause").equals(SHELL.text("play")) && !lab.node("#pause").isDisabled());
-    assertThat(lab.onFx(() -> lab.node("#concurrent").isDisabled())).isFalse();
+    assertThat(lab.onFx(() -> lab.node("#addNode").isDisabled())).isFalse();
     assertThat(lab.viewModel().appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
     lab.run(() ->
         assertThat(new ActionSearch(lab.window().actions()).find(SHELL.text("log.with")))

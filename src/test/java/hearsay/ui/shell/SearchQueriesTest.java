@@ -119,10 +119,10 @@ class SearchQueriesTest {
       lessons command.lessons | commands palette | projector name.projector
       firstScreen name.resetAll | stepBack command.back | pause command.pause
       stepNext command.forward | manual delivery.manual | partition partition.choose
-      pick partition.choose | healAll name.healAll | concurrent name.concurrent | rule rule.pn
-      consistency name.consistency | stageGraph stage.graph | stageBoth stage.both
+      pick partition.choose | healAll name.healAll | addNode nodes.more | rule rule.pn
+      consistency name.consistency | stageGraph stage.graph
       stageInside stage.inside
-      stageDiagram stage.diagram | startOver name.startOver | storyCopy story.copy
+      stageDiagram stage.diagram | startOver name.startOver
       restart-n2 node.restart | arrange view.arrange | race name.newRace
       tab-inspector command.inspector | tab-faults network.faults | tab-values tab.values
       tab-traffic tab.traffic | tab-events tab.events | tab-gossip network.gossip

@@ -62,7 +62,7 @@ class StoryOnScreenTest {
     deliver("m2", "n3");
     untilSteps(4);
 
-    lab.click("#storyCopy");
+    lab.run(lab.window().actions().get("story.copy")::run);
     lab.until(
         () -> ("" + Clipboard.getSystemClipboard().getString()).contains(String.join(" ", STEPS)));
     lab.run(lab.viewModel().run()::resetAll);

@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.event.Consistency;
+import hearsay.journal.event.InjectedBugText;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.model.setup.TwinVariant;
 import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.ActionSearch;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The size of the toolbar, the content of the menus, and the switch that chooses what the stage
 /// shows.
@@ -146,6 +152,79 @@ class ToolbarTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"en", "de", "tr"})
+  void noControlIsCutOffAtAnyWidthOrTextSize(String language) {
+    lab.run(() -> appearance().setLanguage(language));
+    assertWholeAtEverySize("first screen");
+    // The longest name of a data type, beside an icon and the First screen button.
+    var bug =
+        Stream.of(InjectedBug.values())
+            .filter(it -> it != InjectedBug.NONE)
+            .max(Comparator.comparing(it -> InjectedBugText.name(it).length()))
+            .orElseThrow();
+    enter("bug", () -> lab.viewModel().choice().askFor(bug), _ -> {});
+    assertWholeAtEverySize("bug");
+    startOver(Rule.PN);
+    var level = new Consistency(ConsistencyLevel.ALL, ConsistencyLevel.LINEARIZABLE);
+    enter("quorums", () -> lab.viewModel().choice().consistency().set(level), _ -> {});
+    assertWholeAtEverySize("quorums");
+  }
+
+  @Test
+  void controlsThatALessonHidFitWhenTheyReturn() {
+    var model = lab.viewModel();
+    lab.run(() -> model.lessons().startBuiltIn("one-click"));
+    lab.until(() -> model.lessons().isPlaying() && !lab.isShown("#rule"));
+    settle();
+    lab.run(() -> lab.stage().setWidth(1024));
+    lab.until(() -> root().getLayoutBounds().getWidth() == 1024);
+
+    lab.run(model.lessons()::close);
+    lab.until(() -> lab.isShown("#rule"));
+
+    lab.run(() -> assertThat(cutOff(1024)).isEmpty());
+  }
+
+  private void assertWholeAtEverySize(String mode) {
+    for (double width : List.of(LabSettings.MIN_WIDTH, 1024.0, 1366.0, 1920.0)) {
+      lab.run(() -> lab.stage().setWidth(width));
+      lab.until(() -> root().getLayoutBounds().getWidth() == width);
+      for (var isProjector : List.of(false, true)) {
+        lab.run(() -> appearance().projectorProperty().set(isProjector));
+        lab.showControls();
+        for (double scale : List.of(LabSettings.MIN_SCALE, 1.0, LabSettings.MAX_SCALE)) {
+          lab.run(() -> appearance().scaleProperty().set(scale));
+          lab.run(() ->
+              assertThat(cutOff(width))
+                  .as("%s, width %s, projector %s, scale %s", mode, width, isProjector, scale)
+                  .isEmpty());
+        }
+      }
+    }
+  }
+
+  /// The texts above the stage that are shortened, or whose control leaves the window.
+  private List<String> cutOff(double width) {
+    layOut();
+    assertThat(lab.isShown("#bar")).isTrue();
+    return lab.node("#header").lookupAll("*").stream()
+        .filter(Visibility::isShowing)
+        .flatMap(it -> it instanceof Labeled control ? Stream.of(control) : Stream.empty())
+        .filter(it -> it.isTextTruncated() || bounds(it).getMaxX() > width)
+        .map(Labeled::getText)
+        .toList();
+  }
+
+  @Test
+  void oneClickAddsANode() {
+    lab.click("#addNode");
+    lab.untilSnapshot(now -> now.running().size() == 6);
+
+    lab.run(() -> appearance().hiddenProperty().set(Set.of("nodes")));
+    assertThat(lab.isShown("#addNode")).isFalse();
+  }
+
   @Test
   void switchFollowsClicksAndItsKey() {
     lab.click("#stageDiagram");
@@ -157,7 +236,7 @@ class ToolbarTest {
     lab.robot().type(KeyCode.F);
     untilChosen(StageView.GRAPH, "stageGraph");
     lab.robot().type(KeyCode.F);
-    untilChosen(StageView.BOTH, "stageBoth");
+    untilChosen(StageView.BOTH, "stageGraph", "stageDiagram");
     assertThat(appearance().levelProperty().get()).isEqualTo(DetailLevel.LECTURE);
 
     lab.run(() -> appearance().hiddenProperty().set(Set.of("stage")));
@@ -172,7 +251,7 @@ class ToolbarTest {
     var hunt = LessonLibrary.open().find("which-rule", 1).orElseThrow().lesson().orElseThrow();
     lab.run(() -> lab.viewModel().lessons().start(hunt));
 
-    lab.until(() -> lab.node("#stageBoth").isDisabled() && lab.node("#stageDiagram").isDisabled());
+    lab.until(() -> lab.node("#stageDiagram").isDisabled());
     lab.robot().type(KeyCode.F);
     untilChosen(StageView.GRAPH, "stageGraph");
   }
@@ -193,14 +272,14 @@ class ToolbarTest {
     assertThat(best.action().id()).isEqualTo(id);
   }
 
-  private void untilChosen(StageView view, String segment) {
+  private void untilChosen(StageView view, String... segments) {
     lab.until(() ->
         appearance().stageProperty().get() == view
             && controls(lab.node("#stageSwitch"))
                 .filter(it -> ((ToggleButton) it).isSelected())
                 .map(Node::getId)
                 .toList()
-                .equals(List.of(segment)));
+                .equals(List.of(segments)));
   }
 
   /// Runs a check on the JavaFX thread in each mode, without the details.

@@ -51,7 +51,7 @@ public record WindowPreset(
 
   /// The [#PARTS] that stored presets may name but that have no toolbar control.
   public static final Set<String> MENU_ONLY =
-      Set.of("topology", "log", "undo", "redo", "nodes", "theme", "help");
+      Set.of("topology", "log", "undo", "redo", "concurrent", "theme", "help");
 
   private static final int MAX_BYTES = 128 * 1024;
 

@@ -26,8 +26,8 @@ record KeyHelp(String title, List<Line> lines) {
           case PN, VERSIONED, CUSTOM_COUNTER -> group("count", "click", "minus", "hold", "arrows");
           case CART ->
               rule.hasRemove()
-                  ? group("cart", "click", "minus", "hold", "concurrent", "clock", "arrows")
-                  : group("cart", "click", "hold", "concurrent", "clock", "arrows");
+                  ? group("cart", "click", "minus", "hold", "clock", "arrows")
+                  : group("cart", "click", "hold", "clock", "arrows");
         },
         group("links", "click", "knife", "menu", "drag"),
         group("lessons", "answer", "link", "commit"),

@@ -71,13 +71,12 @@ public final class BarController {
   @FXML private ToggleButton manual;
   @FXML private Button partition;
   @FXML private Button healAll;
-  @FXML private Button concurrent;
+  @FXML private Button addNode;
   @FXML private MenuButton rule;
   @FXML private StackPane consistencyBox;
   @FXML private MenuButton consistency;
   @FXML private HBox stageSwitch;
   @FXML private ToggleButton stageGraph;
-  @FXML private ToggleButton stageBoth;
   @FXML private ToggleButton stageDiagram;
   @FXML private ToggleButton stageInside;
   @FXML private ToggleButton lessons;
@@ -101,10 +100,9 @@ public final class BarController {
     bindManual();
     bind(partition, actions.get("partition.choose").withText(() -> TEXTS.get("name.partition")));
     bind(healAll, actions.get("name.healAll"));
-    bind(concurrent, actions.get("name.concurrent"));
-    bind(stageGraph, actions.get("stage.graph"));
-    bind(stageBoth, actions.get("stage.both"));
-    bind(stageDiagram, actions.get("stage.diagram"));
+    bind(addNode, actions.get("nodes.more"));
+    bind(stageGraph, alsoInBoth(actions.get("stage.graph")));
+    bind(stageDiagram, alsoInBoth(actions.get("stage.diagram")));
     bind(stageInside, actions.get("stage.inside"));
     bind(lessons, actions.get("command.lessons").withText(() -> TEXTS.get("name.lessons")));
     bind(startOver, actions.get("name.startOver"));
@@ -121,6 +119,8 @@ public final class BarController {
     LocalizedBindings.bind(commandsKey.textProperty(), actions.get("palette")::shortcutText);
     bindRule();
     bindConsistency();
+    showParts();
+    var fit = keepFitted();
     Stream.<Observable>of(
             lab.appearance().hiddenProperty(),
             lab.appearance().stageProperty(),
@@ -129,10 +129,14 @@ public final class BarController {
             lab.lessons().study().scenes().watchingProperty(),
             lab.presentation().hiding(Concealed.SETUP),
             lab.setupProperty())
-        .forEach(input -> input.subscribe(this::showParts));
-    showParts();
-    keepFitted();
+        .forEach(input -> input.subscribe(() -> changeParts(fit)));
     lab.pulses().addStill(moment -> refresh());
+  }
+
+  /// The graph and the diagram together have no segment, and select both of theirs.
+  private Action alsoInBoth(Action view) {
+    var both = actions.get("stage.both");
+    return view.checkedIf(() -> view.isChecked() || both.isChecked());
   }
 
   /// The button keeps its room while it is invisible, so that it moves nothing when it appears.
@@ -145,7 +149,7 @@ public final class BarController {
         .add(_ -> button.setVisible(startOver.isVisible() && FirstScreenButton.isNeeded(lab)));
   }
 
-  private void keepFitted() {
+  private ToolbarFit keepFitted() {
     var appearance = lab.appearance();
     var toolbar =
         new ToolbarFit(
@@ -161,15 +165,30 @@ public final class BarController {
             appearance.projectorProperty(),
             appearance.scaleProperty(),
             appearance.windowScaleProperty(),
-            appearance.hiddenProperty(),
             rule.textProperty(),
             consistency.textProperty(),
-            rule.graphicProperty(),
-            stepBack.managedProperty(),
-            projector.textProperty(),
-            menus.managedProperty())
+            projector.textProperty())
         .forEach(input -> input.addListener((property, before, now) -> toolbar.fit()));
     LocalizedBindings.onLanguageChange(header, toolbar::fit);
+    return toolbar;
+  }
+
+  /// Fits the rows once all controls have come or gone, and only then, because that is slow.
+  private void changeParts(ToolbarFit toolbar) {
+    var before = partsWithRoom();
+    showParts();
+    if (!partsWithRoom().equals(before)) {
+      toolbar.fit();
+    }
+  }
+
+  private List<Object> partsWithRoom() {
+    var parts =
+        Stream.of(header, menus, bar, stageSwitch)
+            .flatMap(row -> row.getChildren().stream())
+            .filter(Node::isManaged)
+            .toList();
+    return List.of(parts, menuBar.getMenus().getFirst().isVisible(), rule.getGraphic() != null);
   }
 
   private static String ruleName(Rule rule) {
@@ -220,7 +239,7 @@ public final class BarController {
   }
 
   private void bindManual() {
-    bind(manual, actions.get("delivery.manual").withText(() -> TEXTS.get("name.manual")));
+    bind(manual, actions.get("delivery.manual"));
     // A disabled control gets no mouse events, so its parent gives the reason.
     Tooltips.install(
         manualBox,
@@ -303,21 +322,21 @@ public final class BarController {
     var study = lab.lessons().study();
     if (study.scenes().watchingProperty().get().isPresent()) {
       hidden.addAll(
-          List.of("step", "pace", "partition", "healAll", "concurrent", "rule", "consistency"));
+          List.of("step", "pace", "partition", "healAll", "nodes", "rule", "consistency"));
     } else if (lab.lessons().isPlaying() && study.topicOfLesson().isPresent()) {
       hidden.addAll(List.of("rule", "consistency"));
     }
-    Stream.of(startOver, projector, pause, partition, healAll, concurrent, lessons)
+    Stream.of(startOver, projector, pause, partition, healAll, lessons)
         .forEach(control -> Visibility.set(control, !hidden.contains(control.getId())));
+    Visibility.set(addNode, !hidden.contains("nodes"));
     // A lesson has its own Back and Next.
     var hasSteps = !hidden.contains("step") && !lab.lessons().isPlaying();
     Stream.of(stepNext, stepBack).forEach(button -> Visibility.set(button, hasSteps));
     Stream.of(paceBox, manualBox).forEach(box -> Visibility.set(box, !hidden.contains("pace")));
     Visibility.set(stageSwitch, !hidden.contains("stage"));
-    // A comparison adds a control, and its halves are too small for Inside or for two pictures.
+    // A comparison adds a control, and its halves are too small for Inside.
     var isCrowded = lab.twin().shownProperty().get() != null;
     var isInside = lab.appearance().stageProperty().get() == StageView.INSIDE;
-    Visibility.set(stageBoth, !(isCrowded && isInside));
     Visibility.set(stageInside, !hidden.contains("architecture") && (isInside || !isCrowded));
     Styles.toggle(stageDiagram, "last", !stageInside.isVisible());
     consistencyBox.setManaged(!hidden.contains("consistency"));

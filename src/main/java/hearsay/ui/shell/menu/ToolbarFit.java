@@ -55,16 +55,20 @@ record ToolbarFit(
   /// is one.
   private boolean shrink(int largest, int smallest, boolean isFolded) {
     header.pseudoClassStateChanged(FOLDED, isFolded);
-    for (int pixels = largest; pixels >= smallest; pixels--) {
+    int pixels = largest;
+    while (pixels >= smallest) {
       header.setStyle("-fx-font-size: " + pixels + "px");
       if (header.getWidth() == 0 || !Visibility.isInOpenWindow(header)) {
         return true;
       }
       header.applyCss();
       changing.forEach((control, texts) -> reserve(control, texts.get()));
-      if (header.prefWidth(-1) <= header.getWidth()) {
+      double share = header.getWidth() / header.prefWidth(-1);
+      if (share >= 1) {
         return true;
       }
+      // The width is about proportional to the font, so the sizes in between cannot fit.
+      pixels = Math.min(pixels - 1, Math.max(smallest, (int) Math.ceil(pixels * share)));
     }
     return false;
   }

@@ -6,7 +6,6 @@ import hearsay.base.text.Texts;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.lesson.Lesson;
-import hearsay.ui.control.Clipboards;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MouseClicks;
@@ -18,7 +17,6 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.steps.Chip;
 import hearsay.ui.model.steps.StepList;
 import hearsay.ui.model.steps.Steps;
-import hearsay.ui.model.steps.StoryPlayer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -48,15 +46,11 @@ public final class StepStrip {
   /// Where the latest step stands in a list that is too long for the strip, from left to right.
   private static final double LATEST_PLACE = 0.6;
 
-  /// A narrower strip leaves *Copy story* to the menu, and its room to the steps.
-  private static final double WIDTH_FOR_COPY_EM = 40;
-
   /// The most of the strip's width that a scene's title takes; half of it beside *Return to story*.
   private static final double TITLE_SHARE = 0.4;
 
   private final Steps steps;
   private final Lessons lessons;
-  private final Appearance appearance;
   private final Label count = new Label();
   private final Label hint = new Label();
   private final HBox chips =
@@ -75,15 +69,13 @@ public final class StepStrip {
       };
   private final ObservableValue<Optional<CourseTopic>> watched;
   private final Button topic = new Button();
-  private final Button copy;
   private final Button retry;
   private final Button returnToStory;
   private final SceneMenu scenes;
   private final VBox strip;
   private @Nullable Label latest;
 
-  private StepStrip(Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
-    this.appearance = appearance;
+  private StepStrip(Steps steps, Lessons lessons) {
     this.steps = steps;
     this.lessons = lessons;
     watched = lessons.study().scenes().watchingProperty().map(it -> it.map(Watching::topic));
@@ -91,8 +83,6 @@ public final class StepStrip {
     topic.getStyleClass().addAll("flat", "link");
     topic.setOnAction(_ -> lessons.choose());
     Tooltips.describe(topic, () -> TEXTS.get("topic.tip"));
-    copy = button("copy", "copy.tip", "storyCopy", () -> player.copy(Clipboards::copy));
-    copy.getStyleClass().add("flat");
     retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
     returnToStory = button("return", "return.tip", "storyReturn", steps::returnToStory);
     scenes = new SceneMenu(steps);
@@ -111,22 +101,19 @@ public final class StepStrip {
     scroll.setMinSize(0, 0);
     scroll.setPrefSize(0, 0);
     HBox.setHgrow(scroll, Priority.ALWAYS);
-    var row = new HBox(topic, scroll, returnToStory, count, copy, retry, scenes);
+    var row = new HBox(topic, scroll, returnToStory, count, retry, scenes);
     row.getStyleClass().addAll("step-row", "step-line");
     strip = new VBox(row);
     strip.setId("stepStrip");
     strip.getStyleClass().add("step-strip");
     strip.setMinWidth(0);
     strip.widthProperty().subscribe((_, _) -> shareWidth());
-    count.fontProperty().subscribe((_, _) -> shareWidth());
-    appearance.projectorProperty().subscribe((_, _) -> shareWidth());
     strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
   }
 
   /// Creates the strip, which a preset may hide.
-  public static Region create(
-      Steps steps, StoryPlayer player, Lessons lessons, Appearance appearance) {
-    var view = new StepStrip(steps, player, lessons, appearance);
+  public static Region create(Steps steps, Lessons lessons, Appearance appearance) {
+    var view = new StepStrip(steps, lessons);
     var hidden = appearance.hiddenProperty();
     var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
     Visibility.bind(view.strip, isWanted);
@@ -182,12 +169,6 @@ public final class StepStrip {
     var sceneList = steps.scenesProperty().get();
     double titleWidth = sceneList.isShown() ? TITLE_SHARE * strip.getWidth() : 0;
     scenes.limitTitle(sceneList.canReturn() ? titleWidth / 2 : titleWidth);
-    boolean hasRoom =
-        strip.getWidth() - titleWidth >= WIDTH_FOR_COPY_EM * count.getFont().getSize();
-    boolean hasSteps = !steps.listProperty().get().steps().isEmpty();
-    boolean isProjected = appearance.projectorProperty().get();
-    boolean isStudying = lessons.isPlaying() || watched.getValue().isPresent();
-    Visibility.set(copy, hasRoom && !isProjected && hasSteps && !isStudying);
   }
 
   private List<Label> chips(StepList list) {
