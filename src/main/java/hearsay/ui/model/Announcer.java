@@ -11,6 +11,7 @@ import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.ScoreText;
+import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.presentation.ChoiceText;
 import hearsay.ui.model.presentation.Concealed;
@@ -97,6 +98,13 @@ public final class Announcer {
   void announce(String text) {
     line.set("");
     waiting.add(text);
+  }
+
+  void announce(Notice notice) {
+    announce(notice.text());
+    if (!notice.remedy().isEmpty()) {
+      waiting.add(notice.remedy());
+    }
   }
 
   void announce(Score score) {

@@ -104,10 +104,14 @@ public final class Kiosk {
 
   /// Shows a greeting until the visitor first increments the counter.
   private void greet(ClusterSnapshot now) {
+    if (now.operations().increments().signum() != 0) {
+      return;
+    }
     var caption = captions.currentProperty().get();
-    var isUntouched = now.operations().increments().signum() == 0;
-    if (isUntouched && !caption.isShown()) {
+    if (!caption.isShown()) {
       captions.showText(TEXTS.phrase("kiosk.greeting"));
+    } else if (caption.text().equals(TEXTS.get("kiosk.greeting"))) {
+      captions.prolong();
     }
   }
 
@@ -123,7 +127,9 @@ public final class Kiosk {
       steps.get(stepIndex).action().run();
     }
     var words = TEXTS.get(steps.get(stepIndex).captionKey());
-    if (!captions.currentProperty().get().text().equals(words)) {
+    if (captions.currentProperty().get().text().equals(words)) {
+      captions.prolong();
+    } else {
       captions.showText(words);
     }
   }

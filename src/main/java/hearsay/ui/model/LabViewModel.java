@@ -292,7 +292,7 @@ public final class LabViewModel implements AutoCloseable {
   private void announceChanges() {
     announceScenes();
     work.setListener(workAlerts);
-    notices.setOnAdded(notice -> announcer.announce(notice.text()));
+    notices.setOnAdded(announcer::announce);
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
@@ -765,6 +765,10 @@ public final class LabViewModel implements AutoCloseable {
 
   private void announce(JournalReader.Reading reading) {
     var now = reading.snapshot();
+    captions
+        .takeUnspoken()
+        .filter(it -> !(it.isRoutine() && verdict.coveredProperty().get()))
+        .ifPresent(it -> announcer.announce(now.names().in(it::text)));
     // After Back, the running cluster is ahead of the story and may have a question's answer.
     boolean isAhead = presentation.get().press().isPresent() && !timeline.isLive();
     announcer.onFrame(

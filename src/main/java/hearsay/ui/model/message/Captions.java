@@ -1,6 +1,7 @@
 package hearsay.ui.model.message;
 
 import hearsay.base.text.Phrase;
+import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
@@ -14,6 +15,8 @@ public final class Captions {
 
   private final ReadOnlyObjectWrapper<Caption> current = new ReadOnlyObjectWrapper<>(Caption.NONE);
   private boolean isNew;
+  private boolean isUnspoken;
+  private long frameNanos;
   private long endsAtNanos;
 
   public Captions() {}
@@ -38,6 +41,18 @@ public final class Captions {
     show(new Caption(text, action));
   }
 
+  /// Keeps the current caption for another display time. Unlike showing it again, this is silent.
+  public void prolong() {
+    endsAtNanos = frameNanos + SHOWN_NANOS;
+  }
+
+  /// Returns the current caption once each time that it is shown, for speech.
+  public Optional<Caption> takeUnspoken() {
+    var caption = Optional.of(current.get()).filter(it -> isUnspoken && it.isShown());
+    isUnspoken = false;
+    return caption;
+  }
+
   public void withdraw(String text) {
     if (current.get().text().equals(text)) {
       clear();
@@ -58,6 +73,7 @@ public final class Captions {
 
   /// Clears an expired caption. A caption's display time starts on the first frame that shows it.
   public void onFrame(long realNanos) {
+    frameNanos = realNanos;
     if (isNew) {
       isNew = false;
       endsAtNanos = realNanos + (current.get().hasAction() ? WITH_ACTION_SHOWN_NANOS : SHOWN_NANOS);
@@ -70,6 +86,7 @@ public final class Captions {
     if (caption.isShown()) {
       current.set(caption);
       isNew = true;
+      isUnspoken = true;
     }
   }
 }
