@@ -25,6 +25,7 @@ import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkHits;
 import hearsay.ui.graph.link.LinkMenu;
+import hearsay.ui.graph.link.SplitHint;
 import hearsay.ui.graph.merge.MergePainter;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -240,6 +241,11 @@ public final class GraphView extends Region {
   /// Sets the items of the background's context menu. They are requested each time it opens.
   public void setBackgroundMenu(Supplier<List<MenuItem>> items) {
     linkGestures.setBackgroundMenu(items);
+  }
+
+  /// Lets this graph show a new user once how to split the network.
+  public void addSplitHint() {
+    getChildren().addAll(new SplitHint(model, this, () -> plan, this::areCardsMoving).nodes());
   }
 
   /// Cancels a link-cutting drag. If there is no such drag, closes the popover instead. Returns

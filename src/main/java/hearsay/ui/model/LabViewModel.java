@@ -561,6 +561,17 @@ public final class LabViewModel implements AutoCloseable {
     return hints;
   }
 
+  /// Whether to show the [#hints]. They need the whole graph, since a drag pans a zoomed one, and
+  /// the whole toolbar. They are not meant for a class or beside a lesson.
+  public boolean wantsHints() {
+    return appearance.stageProperty().get().hasGraph()
+        && appearance.viewportProperty().get().showsAll()
+        && appearance.hiddenProperty().get().isEmpty()
+        && !appearance.projectorProperty().get()
+        && lessons.viewProperty().get() instanceof Lessons.View.Closed
+        && !verdict.comparedProperty().get();
+  }
+
   public StatusFollower status() {
     return status;
   }

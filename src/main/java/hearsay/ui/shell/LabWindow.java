@@ -106,6 +106,7 @@ public final class LabWindow {
     var projection = new Projection(viewModel, stage, desktop, this::notesView);
     var mainMenu = new MainMenu(menus, files, panels, pen, projection);
     graph.setBackgroundMenu(mainMenu::backgroundItems);
+    graph.addSplitHint();
     actions = mainMenu.actions();
     viewModel.modes().setDialogs(files.saveDialogs(stage));
     // An explicit size avoids an extra layout pass at the preferred size.

@@ -3,6 +3,7 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Phrase;
+import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
@@ -47,6 +48,35 @@ class FirstHintsTest {
     try (var lab = new PulsedLab(ClusterSettings.of(3), file.load().settings())) {
       converge(lab);
       assertThat(hint(lab)).isEmpty();
+    }
+  }
+
+  @Test
+  void aCrowdIsAskedToDragAndThenToHeal() throws IOException {
+    try (var lab = new PulsedLab(ClusterSettings.of(13).withHost(new MemoryHost(1)))) {
+      var model = lab.model();
+      converge(lab);
+      awaitHint(lab, "invite.crowd.partition");
+      assertThat(model.hints().splitDueProperty().get()).isTrue();
+      model.links().apply(model.partitions().halves().cut());
+      awaitHint(lab, "invite.crowd.diverge");
+      model.operations().operate("n1", 1);
+      awaitHint(lab, "invite.heal");
+    }
+  }
+
+  @Test
+  void theStrokeIsDueBetweenTheFirstConvergenceAndTheFirstCut() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var isDue = lab.model().hints().splitDueProperty();
+      assertThat(isDue.get()).isFalse();
+      converge(lab);
+      lab.until(isDue::get);
+
+      lab.model().links().toggle(new Link("n2", "n3"));
+      awaitHint(lab, "invite.detour");
+
+      assertThat(isDue.get()).isFalse();
     }
   }
 

@@ -6,6 +6,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
+import hearsay.ui.model.narration.FirstHints;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Optional;
@@ -57,8 +58,15 @@ public final class LinkHits {
   /// links are included, since updates would otherwise cross the intended partition. A straight
   /// link is tested between the centres of its cards, including the parts that cards cover. A long
   /// drag is extended by half a card height at both ends, provided that extending it further would
-  /// cross no more links.
+  /// cross no more links. In a crowd, where nobody sees which links are left, a drag that crosses
+  /// most of the links between its two sides cuts them all.
   public static Set<Link> crossed(LinkFrame frame, CardPlan plan, Segment knife) {
+    if (FirstHints.isCrowd(plan.boxes().size()) && knife.length() > 0) {
+      var between = between(frame, plan, knife.extended(BEYOND_GRAPH_PIXELS));
+      if (2 * between.stream().filter(it -> crosses(knife, it, plan)).count() > between.size()) {
+        return between;
+      }
+    }
     var cardHeight = plan.metrics().height();
     if (knife.length() >= LONG_STROKE_CARDS * cardHeight) {
       var nearby = intersected(frame, plan, knife.extended(cardHeight / 2));
@@ -67,6 +75,14 @@ public final class LinkHits {
       }
     }
     return intersected(frame, plan, knife);
+  }
+
+  /// The uncut links whose cards have their centres on different sides of a line.
+  private static Set<Link> between(LinkFrame frame, CardPlan plan, Segment line) {
+    var drawn = links(frame).filter(it -> !it.isSevered()).map(LinkLine::pair);
+    return Stream.concat(drawn, frame.hidden())
+        .filter(pair -> crosses(line, pair, plan))
+        .collect(Collectors.toCollection(HashSet::new));
   }
 
   private static Set<Link> intersected(LinkFrame frame, CardPlan plan, Segment knife) {

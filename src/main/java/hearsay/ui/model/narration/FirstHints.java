@@ -41,6 +41,7 @@ public final class FirstHints {
   private final Set<String> followed;
   private final ReadOnlyObjectWrapper<Optional<Phrase>> due =
       new ReadOnlyObjectWrapper<>(Optional.empty());
+  private final ReadOnlyObjectWrapper<Boolean> splitDue = new ReadOnlyObjectWrapper<>(false);
 
   /// @param followed the IDs of the hints that have ended, to which this object adds
   public FirstHints(Set<String> followed) {
@@ -51,26 +52,45 @@ public final class FirstHints {
     return due.getReadOnlyProperty();
   }
 
+  /// Whether an update has converged, and the user has yet to cut anything.
+  public ReadOnlyObjectProperty<Boolean> splitDueProperty() {
+    return splitDue.getReadOnlyProperty();
+  }
+
+  /// Whether a cluster is too large for its links to be seen and clicked one by one.
+  public static boolean isCrowd(int nodes) {
+    return nodes > MAX_NODES;
+  }
+
   /// Follows a new status.
   ///
   /// @param isOwnRun whether the steps are the user's own, and not those of a story or a lesson
   public void accept(StatusInput situation, Status status, boolean isOwnRun) {
     var now = situation.now();
     var isOver = isFollowed(Hint.CUT) && isFollowed(Hint.HEAL);
+    var kind = status.headline().kind();
     var hint = Optional.<Phrase>empty();
-    if (!isOver && isOwnRun && situation.audience().isFree() && now.nodes().size() <= MAX_NODES) {
+    if (!isOver && isOwnRun && situation.audience().isFree()) {
       noteProgress(situation);
       if (isPlainCounter(now)) {
-        hint = next(now, status.headline().kind());
+        hint = isCrowd(now.nodes().size()) ? nextInCrowd(now, kind) : next(now, kind);
       }
     }
     StatusFollower.setIfChanged(due, hint);
+    StatusFollower.setIfChanged(
+        splitDue,
+        hint.isPresent()
+            && kind == Kind.CONVERGED
+            && !now.operations().acknowledged().isEmpty()
+            && !isFollowed(Hint.CUT)
+            && !isFollowed(Hint.PARTITION));
   }
 
   private void noteProgress(StatusInput situation) {
     var now = situation.now();
-    long cuts = now.cutLinks().stream().map(Link::undirected).distinct().count();
     var isSplit = now.groups().size() > 1;
+    // A crowd has too many links to search in every frame, and no hint about single ones.
+    long cuts = isCrowd(now.nodes().size()) && !isSplit ? 0 : cutsUpToTwo(now);
     endIf(Hint.CUT, cuts == 1 || (cuts > 1 && !isSplit));
     endIf(Hint.DETOUR, cuts > 0 && (isSplit || situation.recent().isUpdateNewer()));
     endIf(Hint.RECONNECT, isFollowed(Hint.DETOUR) && (cuts == 0 || isSplit));
@@ -79,6 +99,15 @@ public final class FirstHints {
     var staysApart = isSplit && ((isTwoWay && situation.recent().isUpdateNewer()) || isAtRest(now));
     endIf(Hint.DIVERGE, cuts > 0 && staysApart && !now.isAgreed());
     endIf(Hint.HEAL, isFollowed(Hint.DIVERGE) && !isSplit && situation.recovery().exists());
+  }
+
+  private static long cutsUpToTwo(ClusterSnapshot now) {
+    return now.links().values().stream()
+        .filter(it -> it.faults().isSevered())
+        .map(it -> it.link().undirected())
+        .distinct()
+        .limit(2)
+        .count();
   }
 
   /// Whether the cluster would behave as the hints promise.
@@ -111,6 +140,18 @@ public final class FirstHints {
             // A cut inside one half would split the cluster into three.
             .or(() -> cutEnd.flatMap(_ -> offer(Hint.RECONNECT)))
             .or(() -> offer(Hint.PARTITION));
+  }
+
+  /// A crowd's hints name no link and no node, which would be hard to find.
+  private Optional<Phrase> nextInCrowd(ClusterSnapshot now, Kind kind) {
+    if (kind == Kind.PARTITIONED && isFollowed(Hint.PARTITION) && !isFollowed(Hint.HEAL)) {
+      return isAtRest(now) ? offerCrowd(Hint.DIVERGE).or(() -> offer(Hint.HEAL)) : Optional.empty();
+    }
+    return kind == Kind.CONVERGED ? offerCrowd(Hint.PARTITION) : Optional.empty();
+  }
+
+  private Optional<Phrase> offerCrowd(Hint hint) {
+    return offer(hint).map(_ -> TEXTS.phrase("invite.crowd." + hint.id));
   }
 
   private static boolean hasUpdated(String node, ClusterSnapshot now) {

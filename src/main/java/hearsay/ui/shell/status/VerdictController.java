@@ -19,6 +19,7 @@ import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.spread.CostText;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.settings.DetailLevel;
+import hearsay.ui.model.settings.GraphViewport;
 import hearsay.ui.timeline.BookmarkEditor;
 import java.util.Locale;
 import java.util.Map;
@@ -129,6 +130,7 @@ public final class VerdictController {
             pill.hoverProperty(),
             viewModel.appearance().stageProperty(),
             viewModel.appearance().hiddenProperty(),
+            viewModel.appearance().viewportProperty().map(GraphViewport::showsAll),
             viewModel.verdict().hiddenProperty(),
             viewModel.verdict().coveredProperty(),
             viewModel.presentation().property(),
@@ -295,8 +297,7 @@ public final class VerdictController {
     why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROGRESS);
   }
 
-  /// A presenter is told the way back to the story. A hint for new users needs the graph and the
-  /// whole toolbar, and is not meant for a class or beside a lesson.
+  /// A presenter is told the way back to the story.
   private String hintText() {
     if (viewModel.lessons().study().scenes().watchingProperty().get().isPresent()) {
       return ""; // the buttons beside the bar say what comes next
@@ -306,18 +307,11 @@ public final class VerdictController {
         && !viewModel.editor().shownProperty().get()) { // the editor keeps what is clicked
       return TEXTS.get("hint.resume");
     }
-    var appearance = viewModel.appearance();
-    var isWanted =
-        appearance.stageProperty().get().hasGraph()
-            && appearance.hiddenProperty().get().isEmpty()
-            && !appearance.projectorProperty().get()
-            && viewModel.lessons().viewProperty().get() instanceof Lessons.View.Closed
-            && !viewModel.verdict().comparedProperty().get();
     return viewModel
         .hints()
         .dueProperty()
         .get()
-        .filter(_ -> isWanted)
+        .filter(_ -> viewModel.wantsHints())
         .map(Object::toString)
         .orElse("");
   }

@@ -32,7 +32,7 @@ public sealed interface CounterClaim extends Claim
         CounterClaim.Arrival {
   /// The headline before the first update.
   ///
-  /// @param isCrowded whether the nodes are too small to have buttons
+  /// @param isCrowded whether the nodes are too small to show buttons until pointed at
   record Invitation(boolean isCrowded) implements CounterClaim {
     @Override
     public Kind kind() {
