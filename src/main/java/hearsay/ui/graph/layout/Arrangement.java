@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 public record Arrangement(List<Seat> seats, int notes, double top) {
   static final Arrangement USUAL = new Arrangement(List.of(), 0, 0);
 
-  /// Returns the arrangement of the cards in `usual` for a snapshot. Their order depends only on
-  /// the snapshot, and not on where they stand in `usual`.
+  /// Returns the arrangement of the cards in `usual` for a snapshot. Except in a crowd, their
+  /// order depends only on the snapshot, and not on where they stand in `usual`.
   public static Arrangement of(ClusterSnapshot snapshot, CardPlan usual, double top) {
     var count = snapshot.groups().size();
     if (count < 2
@@ -58,9 +58,21 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
         seats.stream()
             .map(seat -> seat.with(cards.getOrDefault(seat.index(), List.of())))
             .filter(seat -> !seat.nodes().isEmpty())
+            .sorted(NodePlacement.isFree(snapshot) ? fromLeft(usual) : (_, _) -> 0)
             .toList(),
         notes,
         top);
+  }
+
+  /// The journal cannot tell where the nodes of a crowd stand, so their sides are ordered here.
+  /// Those that are spread over the whole stage keep the journal's order.
+  private static Comparator<Seat> fromLeft(CardPlan usual) {
+    var xs = usual.boxes().values().stream().mapToDouble(Box::x).summaryStatistics();
+    double band = Math.max(1, xs.getMax() - xs.getMin()) / 4;
+    return Comparator.comparingLong(seat -> {
+      double x = seat.nodes().stream().mapToDouble(it -> usual.box(it).x()).average().orElse(0);
+      return Math.round((x - xs.getAverage()) / band);
+    });
   }
 
   /// Whether a crashed node stands between three or more sides, or is on a side of its own on which

@@ -64,12 +64,10 @@ public final class SplittingStroke {
         });
   }
 
-  /// How far a card reaches along `direction` (`sign` 1) or against it (−1). A square is a disc.
+  /// How far a card reaches along `direction` (`sign` 1) or against it (−1).
   private static double edge(Box card, Point direction, int sign) {
     double extent =
-        card.width() == card.height()
-            ? card.width()
-            : card.width() * Math.abs(direction.x()) + card.height() * Math.abs(direction.y());
+        card.width() * Math.abs(direction.x()) + card.height() * Math.abs(direction.y());
     return dot(card.center(), direction) + sign * extent / 2;
   }
 
