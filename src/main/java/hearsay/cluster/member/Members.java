@@ -256,7 +256,7 @@ public final class Members {
     var prepared = new LinkedHashMap<String, Prepared>();
     for (var node : point.nodes()) {
       var next = prepare(node.name(), 0, () -> recovery.resume(node, point));
-      next.journaler().continueLogAfter(ResumePoint.lastRecord(node));
+      next.journaler().continueLogAfter(point.lastRecord(node));
       names.add(next.address(), next.name());
       prepared.put(next.name(), next);
     }

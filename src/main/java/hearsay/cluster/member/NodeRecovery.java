@@ -12,6 +12,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,10 @@ public final class NodeRecovery {
       var log = logs.open(node);
       var recovery = log.recovery();
       var actor = recovery.actor().orElseGet(() -> newActor(node));
-      return begin(log, actor, recovery.state(), recovery.actor().isEmpty());
+      begin(log, actor, recovery.state(), List.of());
+      var state =
+          new RecoveredState(recovery.state(), RecoveredState.Kind.LOG, recovery.actor().isEmpty());
+      return new InitialState(actor, state, log);
     }
     if (isAmnesiac && before != null) {
       return new InitialState(before, new RecoveredState(empty, RecoveredState.Kind.AMNESIA), null);
@@ -71,11 +75,15 @@ public final class NodeRecovery {
     isAmnesiac = point.snapshot().environment().isAmnesiac();
   }
 
-  /// Restores a node's replica ID and state from a snapshot. If a peer later reports higher totals
-  /// for that ID than the node has, the node switches to a new ID, unless amnesia may be the cause.
+  /// Restores a node's replica ID, state and log. If a peer later reports higher totals for that ID
+  /// than the node has, the node switches to a new ID, unless amnesia may be the cause.
   InitialState resume(NodeSnapshot past, ResumePoint point) throws IOException {
     if (logs != null) {
-      return begin(logs.open(past.name()), past.actor(), past.state().asCounter(), false);
+      var log = logs.open(past.name());
+      var content = point.past().log(past);
+      begin(log, past.actor(), content.snapshot(), content.records());
+      var state = new RecoveredState(past.state(), RecoveredState.Kind.LOG, false);
+      return new InitialState(past.actor(), state, log);
     }
     var kind = point.past().wasAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
     long writtenNanos = Objects.requireNonNullElse(past.writtenNanos(), 0L);
@@ -89,16 +97,15 @@ public final class NodeRecovery {
     return new InitialState(past.actor(), memory, null);
   }
 
-  private static InitialState begin(
-      WriteAheadLog log, ActorId actor, CounterState state, boolean isActorNew) throws IOException {
+  private static void begin(
+      WriteAheadLog log, ActorId actor, CounterState snapshot, List<CounterState> records)
+      throws IOException {
     try {
-      log.begin(actor, state);
+      log.begin(actor, snapshot, records);
     } catch (WalException unwritable) {
       log.abandon();
       throw new IOException(unwritable.getMessage(), unwritable);
     }
-    return new InitialState(
-        actor, new RecoveredState(state, RecoveredState.Kind.LOG, isActorNew), log);
   }
 
   /// Returns a random ID that sorts after `before`, so that a restarted node breaks a tie between

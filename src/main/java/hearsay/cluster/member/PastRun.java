@@ -1,5 +1,7 @@
 package hearsay.cluster.member;
 
+import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
@@ -7,6 +9,8 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.NodeSnapshot;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -19,8 +23,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a cluster must know of the run that it continues, besides the last snapshot: the names and
-/// numbers that are taken, and the settings that no view shows. Evicted entries count only as far
-/// as the journal's base snapshot tells of them.
+/// numbers that are taken, the records in the logs, and the settings that no view shows. Evicted
+/// entries count only as far as the journal's base snapshot tells of them.
 public final class PastRun {
   /// Matches a node name that is safe as a directory name and has a number that fits in an int.
   static final Pattern NODE_NAME = Pattern.compile("n[1-9][0-9]{0,8}");
@@ -44,6 +48,11 @@ public final class PastRun {
   /// The links of the latest topology whose faults may still be on their way into the journal.
   private final Set<Link> newLinks = new HashSet<>();
 
+  /// The state with which each node last started, and the records that it has logged since.
+  private final Map<String, ReplicaState> starts = new HashMap<>();
+
+  private final Map<String, List<CounterState>> records = new HashMap<>();
+
   /// The message of an update that its node has yet to apply.
   private @Nullable String pendingName;
 
@@ -59,6 +68,7 @@ public final class PastRun {
   PastRun(Journal journal) {
     var base = journal.base();
     base.nodes().keySet().forEach(this::takeNode);
+    base.nodes().forEach((name, node) -> starts.put(name, node.state()));
     base.operations().acknowledged().keySet().forEach(actor -> takeNode(actor.name()));
     base.operations().recentRequests().forEach(it -> lastBatch = Math.max(lastBatch, it.batch()));
     var requests = base.requests();
@@ -78,7 +88,13 @@ public final class PastRun {
 
   private void read(JournalEntry entry) {
     switch (entry.event()) {
-      case JournalEvent.NodeStarted it -> takeNode(it.node());
+      case JournalEvent.NodeStarted it -> {
+        takeNode(it.node());
+        starts.put(it.node(), it.state());
+        records.remove(it.node());
+      }
+      case JournalEvent.LogAppended it ->
+          records.computeIfAbsent(it.node(), _ -> new ArrayList<>()).add(it.changed());
       case JournalEvent.OperationClicked it -> lastBatch = Math.max(lastBatch, it.batch());
       case JournalEvent.RequestStarted(var it) -> lastRequest = Math.max(lastRequest, it.id());
       case JournalEvent.SocketOpened it -> takeConnection(it.connection());
@@ -218,6 +234,15 @@ public final class PastRun {
   /// Returns the links of the topologies that were replaced, with faults, since the last edit.
   public Set<Link> earlierLinks() {
     return earlierLinks;
+  }
+
+  /// Returns the log of a node of a cluster that has logs.
+  PastLog log(NodeSnapshot node) {
+    var state = node.state().asCounter();
+    return PastLog.of(
+        node,
+        starts.get(node.name()) instanceof CounterState start ? start : state,
+        records.getOrDefault(node.name(), List.of()));
   }
 
   int lastNode() {

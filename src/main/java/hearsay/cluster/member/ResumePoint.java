@@ -5,9 +5,9 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
+import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.WholeState;
-import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.RecoveredState;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.rule.CustomRule;
@@ -176,8 +176,14 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
             .isPresent();
   }
 
-  static long lastRecord(NodeSnapshot node) {
-    return node.logTail().isEmpty() ? 0 : node.logTail().getLast().number();
+  /// Returns the number of the last record in a node's log once the run continues.
+  long lastRecord(NodeSnapshot node) {
+    long written = node.logTail().isEmpty() ? 0 : node.logTail().getLast().number();
+    return written + (pendingRecord(node).isPresent() ? 1 : 0);
+  }
+
+  private Optional<CounterState> pendingRecord(NodeSnapshot node) {
+    return snapshot.environment().isLogged() ? past.log(node).pending() : Optional.empty();
   }
 
   /// Returns the events that lead from the moment to a cluster whose nodes are at `addresses`.
@@ -189,13 +195,10 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
         .sorted(SEND_ORDER)
         .map(it -> new JournalEvent.FrameLost(it.frame(), it.link(), Detail.of("continued")))
         .forEach(events::add);
-    if (settings.bug() == InjectedBug.EARLY_ACK) { // the new logs have what the old ones lacked
-      snapshot.running().stream()
-          .filter(node -> !node.isDurable() && node.state().version().signum() > 0)
-          .map(it ->
-              new JournalEvent.LogAppended(
-                  it.name(), lastRecord(it), it.actor(), it.state().asCounter()))
-          .forEach(events::add);
+    for (var node : nodes) {
+      pendingRecord(node)
+          .map(it -> new JournalEvent.LogAppended(node.name(), lastRecord(node), node.actor(), it))
+          .ifPresent(events::add);
     }
     if (settings.hopNanos() != snapshot.hopNanos()) {
       var pace = new Pace(settings.hopNanos());

@@ -106,9 +106,18 @@ final class OpenSegment {
   /// Writes the writer's current record and waits until it is durable. The file is preallocated, so
   /// no metadata needs to be synced.
   void append(RecordWriter writer) throws IOException {
+    appendLazily(writer);
+    force();
+  }
+
+  /// Like [#append], but the record is durable only after [#force].
+  void appendLazily(RecordWriter writer) throws IOException {
     write(writer, 0);
-    output.force(false);
     position += writer.recordBytes();
+  }
+
+  void force() throws IOException {
+    output.force(false);
   }
 
   void close() {

@@ -114,11 +114,26 @@ public final class WriteAheadLog implements Log {
   ///
   /// @throws WalException if the segment cannot be written
   public void begin(ActorId actor, CounterState state) {
+    begin(actor, state, List.of());
+  }
+
+  /// Like [#begin(ActorId, CounterState)], and appends `records` with a single wait for the disk.
+  public void begin(ActorId actor, CounterState state, List<CounterState> records) {
     require(!isBegun && !isClosed, "begin() must be called once, before closing");
     require(state.rule().equals(settings.rule()), "the state has the wrong counter type");
     try {
       written.replace(actor, state);
       startSegment(0);
+      for (var changed : records) {
+        rotateIfFull(actor, changed);
+        var segment = requireNonNull(current);
+        writer.change(segment.number(), nextSequence++, actor, changed);
+        segment.appendLazily(writer);
+        written.put(actor, changed);
+      }
+      if (!records.isEmpty()) {
+        requireNonNull(current).force();
+      }
       isBegun = true;
     } catch (IOException failure) {
       throw new WalException(

@@ -62,7 +62,7 @@ class DrawnLogTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
-  void cellsMatchTheNewFileOfARunThatContinuesFromThePast(Rule rule) throws IOException {
+  void aRunThatContinuesFromThePastKeepsItsRecords(Rule rule) throws IOException {
     try (var first = Cluster.start(settings(rule))) {
       first.operate("n1", 1).join();
       first.operate("n1", 1).join();
@@ -70,14 +70,58 @@ class DrawnLogTest {
       first.operate("n1", 1).join();
 
       try (var cluster = Cluster.resume(first.journal(), back, settings(rule))) {
-        assertThat(drawn(cluster, Time.AT_REST)).hasSize(1).isEqualTo(inFile(cluster));
+        assertThat(drawn(cluster, Time.AT_REST)).hasSize(3).isEqualTo(inFile(cluster));
         cluster.operate("n1", -1).join();
         var written = inFile(cluster);
-        assertThat(drawn(cluster, Time.AT_REST)).hasSize(2).isEqualTo(written);
+        assertThat(drawn(cluster, Time.AT_REST)).hasSize(4).isEqualTo(written);
 
         cluster.crash("n1");
         cluster.restart("n1");
         assertThat(drawn(cluster, new Time(OptionalLong.empty(), 0))).isEqualTo(written);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PN", "VERSIONED"})
+  void aCrashedNodeKeepsItsRecordsWhenItsRestartIsTakenBack(Rule rule) throws IOException {
+    try (var first = Cluster.start(settings(rule))) {
+      for (int i = 0; i < 5; i++) {
+        first.operate("n1", 1).join();
+      }
+      first.crash("n1");
+      var written = inFile(first);
+      long back = first.journal().end();
+      first.restart("n1");
+
+      try (var cluster = Cluster.resume(first.journal(), back, settings(rule))) {
+        assertThat(drawn(cluster, Time.AT_REST)).isEqualTo(written).isEqualTo(inFile(cluster));
+
+        cluster.restart("n1");
+        assertThat(disk(cluster, Time.AT_REST).status())
+            .isEqualTo(OPENED_CARD.text("log.replayed", 6));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"PN", "VERSIONED"})
+  void whatANodeHadHeardButNotLoggedBecomesARecordWhenTheRunContinues(Rule rule)
+      throws IOException {
+    try (var first = Cluster.start(settings(rule))) {
+      first.operate("n2", 5).join();
+      awaitConverged(first, 5);
+      var journal = first.journal();
+      long heard = journal.end();
+      while (journal.snapshotAt(heard - 1).node("n1").orElseThrow().state().version().signum()
+          > 0) {
+        heard--;
+      }
+
+      try (var cluster = Cluster.resume(journal, heard, settings(rule))) {
+        assertThat(drawn(cluster, Time.AT_REST)).hasSize(2).isEqualTo(inFile(cluster));
+        cluster.operate("n1", 1).join();
+        assertThat(drawn(cluster, Time.AT_REST)).hasSize(3).isEqualTo(inFile(cluster));
       }
     }
   }

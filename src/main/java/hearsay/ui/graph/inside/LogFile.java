@@ -5,8 +5,8 @@ import java.util.List;
 
 /// The records in the file of a node's write-ahead log, as the journal tells them.
 ///
-/// A file begins with a snapshot of the state with which the node started. A restart, or a step
-/// taken in the past, replaces the file with a new one.
+/// A file begins with a snapshot of the state with which the node started. A restart replaces the
+/// file with a new one.
 ///
 /// @param older the number of records before `latest`
 /// @param latest the last records, oldest first

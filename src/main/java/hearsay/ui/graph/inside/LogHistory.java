@@ -1,6 +1,5 @@
 package hearsay.ui.graph.inside;
 
-import hearsay.engine.crdt.CounterState;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
 import hearsay.journal.JournalPages;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the log files of one journal's nodes. A [NodeSnapshot] has the latest records, but not
@@ -34,10 +32,8 @@ final class LogHistory implements JournalCursor.Reader {
 
   /// The beginning of a file.
   ///
-  /// @param lastNumber the number of the last record that belongs to an earlier file
   /// @param found what a restart read from the file before; null if there was no restart
-  private record Beginning(
-      Stored snapshot, long lastNumber, JournalEvent.@Nullable LogRecovered found) {}
+  private record Beginning(Stored snapshot, JournalEvent.@Nullable LogRecovered found) {}
 
   private record Replayed(long position, long begin, Optional<LogReplay> replay) {}
 
@@ -60,23 +56,14 @@ final class LogHistory implements JournalCursor.Reader {
     if (event instanceof JournalEvent.NodeStarted start
         && start.isLocal()
         && start.state().rule().supportsLog()) {
-      add(start.node(), entry, start.state().asCounter(), 0);
+      var snapshot = new Stored(start.state().asCounter(), true, entry.atNanos());
+      of(start.node()).put(entry.position(), new Beginning(snapshot, null));
     } else if (event instanceof JournalEvent.LogRecovered found) {
       var start = of(found.node()).lastEntry();
       if (start != null) {
-        of(found.node()).put(entry.position(), new Beginning(start.getValue().snapshot, 0, found));
+        of(found.node()).put(entry.position(), new Beginning(start.getValue().snapshot, found));
       }
-    } else if (event instanceof JournalEvent.Continued) {
-      var then = journal.snapshotAt(entry.position());
-      Stream.concat(then.running().stream(), then.recoverable().stream())
-          .filter(node -> node.state().rule().supportsLog())
-          .forEach(node -> add(node.name(), entry, node.state().asCounter(), lastNumber(node)));
     }
-  }
-
-  private void add(String node, JournalEntry entry, CounterState state, long lastNumber) {
-    var snapshot = new Stored(state, true, entry.atNanos());
-    of(node).put(entry.position(), new Beginning(snapshot, lastNumber, null));
   }
 
   private NavigableMap<Long, Beginning> of(String node) {
@@ -99,11 +86,9 @@ final class LogHistory implements JournalCursor.Reader {
   /// Returns a node's file. If the journal has evicted its beginning, the snapshot is only counted.
   LogFile file(ClusterSnapshot now, NodeSnapshot node) {
     var beginning = before(node.name(), now.position());
-    long skipped = beginning == null ? 0 : beginning.getValue().lastNumber;
-    long changes = Math.max(0, lastNumber(node) - skipped);
+    long changes = lastNumber(node);
     var latest = new ArrayList<Stored>();
-    node.logTail().stream()
-        .filter(record -> record.number() > skipped)
+    node.logTail()
         .forEach(record -> latest.add(new Stored(record.changed(), false, record.atNanos())));
     if (beginning != null && latest.size() == changes) {
       latest.addFirst(beginning.getValue().snapshot);
@@ -142,8 +127,7 @@ final class LogHistory implements JournalCursor.Reader {
     JournalPages.forward(journal, earlier.getKey(), position)
         .forEach(entry -> {
           if (entry.event() instanceof JournalEvent.LogAppended record
-              && record.node().equals(found.node())
-              && record.record() > earlier.getValue().lastNumber) {
+              && record.node().equals(found.node())) {
             written.add(new Stored(record.changed(), false, entry.atNanos()));
           }
         });
