@@ -71,7 +71,7 @@ final class OpenedPart extends Region {
     var window = getScene() == null ? null : getScene().getWindow();
     pixels.fit(box.width(), box.height(), window == null ? 1 : window.getOutputScaleX());
     words.resize(box.width(), box.height());
-    var painter = new NodePainter(box);
+    var painter = new NodePainter(box, addsLogs != Offer.ABSENT);
     place(crash, painter.crashButton(), crashes);
     place(addLogs, painter.logButton(), addsLogs);
   }
@@ -92,7 +92,10 @@ final class OpenedPart extends Region {
     panel = next;
     var box = new Box(0, 0, getWidth(), getHeight());
     var colours = palette;
-    pixels.drawBase(List.of(next, colours), surface -> next.paint(surface, box, colours));
+    var painter = new NodePainter(box, addLogs.isVisible());
+    pixels.drawBase(
+        List.of(next, colours, addLogs.isVisible()),
+        surface -> painter.paint(next, surface, colours));
     pixels.draw(_ -> {});
   }
 }

@@ -13,6 +13,9 @@ import hearsay.ui.graph.geometry.Box;
 record NodeCanvas(Surface surface, double left, double top, double em, double smallest) {
   static final double FONT = 0.82;
 
+  /// The share of its size to which a text shrinks before it should be shortened.
+  private static final double LEAST_SHARE = 0.85;
+
   /// Returns a canvas whose corner is at a point of this one, and whose em is `scale` times larger.
   NodeCanvas at(double x, double y, double scale) {
     return new NodeCanvas(surface, left + x * em, top + y * em, scale * em, smallest);
@@ -21,6 +24,13 @@ record NodeCanvas(Surface surface, double left, double top, double em, double sm
   /// Returns the width that a text would like to have.
   double width(String text, double font) {
     return TextWidth.of(text, Math.max(font, smallest / Math.max(1, em)));
+  }
+
+  /// Whether [#text] would draw all of a text in a place of this width, and hardly shrink it.
+  boolean fitsWell(String text, double width) {
+    return smallest > 0
+        ? fits(text, width)
+        : text.isEmpty() || LEAST_SHARE * width(text, FONT) <= width;
   }
 
   /// Whether [#text] would draw all of a text in a place of this width.

@@ -22,8 +22,10 @@ public final class NodePainter {
   /// The gap between the memory's box and the disk's.
   private static final double DISK_GAP = 0.35;
 
-  /// The width of the offer of a log, and in the wide form of the disk's status.
-  private static final double OFFER_WIDTH = 4.4;
+  private static final double OFFER_WIDTH = 7.6;
+
+  /// The width of the disk's status in the wide form.
+  private static final double STATUS_WIDTH = 4.4;
 
   /// In the wide form: the least room for the timer, and the size of the log's cells.
   private static final double TIMER_WIDTH = 5;
@@ -38,6 +40,7 @@ public final class NodePainter {
   /// Whether texts may not shrink. Such a panel has no buttons, and gives their room to the texts.
   private final boolean isCompact;
 
+  private final boolean offersLog;
   private final double margin;
   private final double em;
   private final double right;
@@ -45,13 +48,15 @@ public final class NodePainter {
   private final double diskTop;
 
   /// @param box the place of the panel, in pixels
-  public NodePainter(Box box) {
-    this(box, 0);
+  /// @param offersLog whether to leave room for the [#logButton]
+  public NodePainter(Box box, boolean offersLog) {
+    this(box, 0, offersLog);
   }
 
   /// @param smallest the least font size, in pixels, or 0
-  NodePainter(Box box, double smallest) {
+  NodePainter(Box box, double smallest, boolean offersLog) {
     this.box = box;
+    this.offersLog = offersLog;
     this.smallest = smallest;
     isCompact = smallest > 0;
     margin = isCompact ? COMPACT_MARGIN : MARGIN;
@@ -80,7 +85,7 @@ public final class NodePainter {
     return new Box(box.x() + x * em, top, width * em, ROW_HEIGHT * em).snapped();
   }
 
-  void paint(NodePanel panel, Surface surface, Palette palette) {
+  public void paint(NodePanel panel, Surface surface, Palette palette) {
     var canvas = new NodeCanvas(surface, box.x(), box.y(), em, smallest);
     var end = peers(panel, canvas, palette);
     timer(panel.timer(), end.y() == timerY ? end.x() + 2 * GAP : margin, canvas, palette);
@@ -99,7 +104,7 @@ public final class NodePainter {
     var label = NODE.get("peers");
     double chips = panel.peers().stream().mapToDouble(it -> width(it, canvas) + GAP).sum();
     double x =
-        isCompact && !canvas.fits(label, end - margin - chips)
+        canvas.width(label, FONT) > end - margin - chips && (isCompact || panel.morePeers() == 0)
             ? margin - GAP
             : canvas.text(label, margin, y, end, false, palette.muted());
     int left = panel.peers().size() + panel.morePeers();
@@ -144,7 +149,7 @@ public final class NodePainter {
     double end = isCompact ? right : right - CRASH_WIDTH;
     // The ring stands for the first words, such as "timer".
     var text = timer.text();
-    while (!canvas.fits(text, end - start)) {
+    while (!canvas.fitsWell(text, end - start)) {
       text = text.replaceFirst("^[^ ]* ?", "");
     }
     canvas.text(text, start, timerY, end, false, colour);
@@ -157,7 +162,7 @@ public final class NodePainter {
     canvas.outline(frame, 0.6, isLoud ? 0.14 : 0.07, isLoud ? palette.ink() : palette.link());
     int colour = disk.tone() == Tone.WARNING ? palette.cutText() : palette.ink();
     boolean hasRecords = !disk.cells().isEmpty() || disk.older() > 0;
-    double x = isWide ? margin + OFFER_WIDTH + GAP : margin;
+    double x = isWide ? margin + (offersLog ? OFFER_WIDTH : STATUS_WIDTH) + GAP : margin;
     if (isWide) {
       var status = disk.status().isEmpty() ? NODE.get("disk") : disk.status();
       int at =
@@ -170,9 +175,9 @@ public final class NodePainter {
     } else {
       double y = diskTop + 0.68;
       var label = NODE.get("disk");
-      double end = hasRecords || isCompact ? right : right - OFFER_WIDTH;
+      double end = offersLog ? right - OFFER_WIDTH - GAP : right;
       double after =
-          canvas.fits(label + " " + disk.status(), end - x)
+          canvas.fitsWell(label + " " + disk.status(), end - x)
               ? canvas.text(label, x, y, right, false, palette.muted()) + 0.3
               : x;
       canvas.text(disk.status(), after, y, end, isLoud, colour);

@@ -280,6 +280,27 @@ class NodePanelsTest {
   }
 
   @Test
+  void aCardNamesAllSixPeersOfASevenNodeCluster() {
+    var svg = new SvgSurface(168, 98, "");
+
+    panel(withPeersOfN1("n1", "n2", "n3", "n4", "n5", "n6", "n7").spread(1), "n1", Time.AT_REST)
+        .paint(svg, new Box(0, 0, 168, 98), Palette.of(false));
+
+    assertThat(svg.document()).contains(">n2<", ">n7<");
+  }
+
+  @Test
+  void aTimerWithLittleRoomDropsWordsInsteadOfShrinking() {
+    var svg = new SvgSurface(255, 74, "");
+    var whole = OPENED_CARD.text("timer.running");
+
+    panel(withPeersOfN1("n1", "n2", "n3", "n4").spread(1), "n1", Time.AT_REST)
+        .paint(svg, new Box(0, 0, 255, 74), Palette.of(false));
+
+    assertThat(svg.document()).contains(">" + whole.substring(whole.lastIndexOf(' ') + 1) + "<");
+  }
+
+  @Test
   void aWaitingNewcomerSaysThatItHasNoPeers() throws Exception {
     var journal = record("nodes 2; manual off; crash discovery; join");
     var newcomer = panel(journal, "n3", Time.AT_REST);
