@@ -160,7 +160,9 @@ public final class GraphView extends Region {
             new GraphHitTester(),
             viewportGestures);
     getChildren().add(linkGestures.shield());
-    pointer = new PointerActivity(this, model::frameNanos, linkGestures::keyPressed);
+    pointer =
+        new PointerActivity(
+            this, List.of(bandHost, viewportPane), model::frameNanos, linkGestures::keyPressed);
     followRecovery();
     addListeners();
     sizeText();

@@ -1,6 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.ui.graph.card.NodeCard;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -19,15 +20,18 @@ final class PointerActivity {
   private static final long HOVER_NANOS = 3_000_000_000L;
 
   private final Node graph;
+  private final List<Node> fixed;
   private final LongSupplier nanos;
   private boolean isClicking;
   private boolean isOnBackground;
   private boolean isOnCard;
   private long movedNanos;
 
+  /// @param fixed the parts that never move with the cards, and so count as background
   /// @param onKey runs when a key other than a modifier is pressed anywhere in the window
-  PointerActivity(Node graph, LongSupplier nanos, Runnable onKey) {
+  PointerActivity(Node graph, List<Node> fixed, LongSupplier nanos, Runnable onKey) {
     this.graph = graph;
+    this.fixed = fixed;
     this.nanos = nanos;
     // Filters, because cards consume their mouse events.
     graph.addEventFilter(MouseEvent.MOUSE_MOVED, this::moved);
@@ -63,11 +67,12 @@ final class PointerActivity {
   }
 
   private void moved(MouseEvent event) {
-    isOnBackground = graph.equals(event.getTarget());
-    isOnCard =
+    List<Node> path =
         event.getTarget() instanceof Node target
-            && Stream.iterate(target, Objects::nonNull, Node::getParent)
-                .anyMatch(NodeCard.class::isInstance);
+            ? Stream.iterate(target, Objects::nonNull, Node::getParent).toList()
+            : List.of();
+    isOnBackground = graph.equals(event.getTarget()) || path.stream().anyMatch(fixed::contains);
+    isOnCard = path.stream().anyMatch(NodeCard.class::isInstance);
     movedNanos = nanos.getAsLong();
   }
 
