@@ -175,8 +175,7 @@ final class CardLayer {
   }
 
   private Map<String, List<ReplicaState>> open(CardPlan plan, ShownMoment now) {
-    var all = plan.boxes().keySet();
-    var names = plan.metrics().isOpened() ? all : popover.docked(all);
+    var names = plan.metrics().isOpened() ? plan.boxes().keySet() : plan.opened().keySet();
     if (names.isEmpty()) {
       opened = null;
       return Map.of();

@@ -5,6 +5,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Settling;
+import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.flight.FlightTable;
@@ -34,6 +35,7 @@ final class GraphNotes extends HBox {
   private static final double HEIGHT_EMS = 1.3;
 
   private final Label linkCount = Styles.styled(new Label(), "note");
+  private final Label openingHint = Styles.styled(new Label(), "note");
   private final Legend legend = new Legend();
   private final HighlightLegend highlightLegend = new HighlightLegend();
   private final SeenSymbols seen = new SeenSymbols();
@@ -45,8 +47,11 @@ final class GraphNotes extends HBox {
     setMouseTransparent(true);
     setManaged(false);
     linkCount.setId("links-shown");
+    openingHint.setId("opening-hint");
+    LocalizedBindings.bind(openingHint.textProperty(), () -> TEXTS.get("opening.hint"));
+    setOpeningHint(false);
     setHgrow(legend, Priority.ALWAYS);
-    getChildren().addAll(highlightLegend, linkCount, legend);
+    getChildren().addAll(openingHint, highlightLegend, linkCount, legend);
     chooseContent();
   }
 
@@ -71,6 +76,11 @@ final class GraphNotes extends HBox {
   void setLegendWanted(boolean isWanted) {
     isLegendWanted = isWanted;
     chooseContent();
+  }
+
+  /// Sets whether to say that a click opens a node.
+  void setOpeningHint(boolean isShown) {
+    Visibility.set(openingHint, isShown);
   }
 
   void showLegend(

@@ -250,10 +250,18 @@ public final class GraphView extends Region {
     getChildren().addAll(new SplitHint(model, this, () -> plan, this::areCardsMoving).nodes());
   }
 
-  /// Cancels a link-cutting drag. If there is no such drag, closes the popover instead. Returns
-  /// false if there was nothing to cancel or close.
+  /// Cancels a link-cutting drag. If there is no such drag, closes the popover or the one opened
+  /// card instead. Returns false if there was nothing to cancel or close.
   public boolean cancel() {
-    return linkGestures.cancel() || nodes.popover.dismiss();
+    return linkGestures.cancel() || nodes.popover.dismiss() || closeOpened();
+  }
+
+  private boolean closeOpened() {
+    if (plan.opened().isEmpty()) {
+      return false;
+    }
+    model.selection().selectedNodeProperty().set("");
+    return true;
   }
 
   /// Updates the view. Called once per JavaFX pulse.
@@ -293,9 +301,6 @@ public final class GraphView extends Region {
     var areLinksDue = links.isDue(showing);
     if (isStale) {
       updateLayout();
-      if (places.dock() != null && !showing.isJump()) {
-        openNewcomer(before, next);
-      }
     } else if (before.flights() != next.flights()) {
       messages.updateFlights(next);
       showCounts();
@@ -333,13 +338,6 @@ public final class GraphView extends Region {
         || before.rounds().isOpen() != next.rounds().isOpen()
         || before.requests() != next.requests()
         || PendingTie.differs(before, next);
-  }
-
-  /// Selects a node that has just begun to wait for its peers, so that the dock opens it.
-  private void openNewcomer(ClusterSnapshot before, ClusterSnapshot next) {
-    next.awaitingPeers().stream()
-        .filter(node -> before.node(node).isEmpty())
-        .forEach(model.selection().selectedNodeProperty()::set);
   }
 
   private boolean followRecovery() {
@@ -406,10 +404,9 @@ public final class GraphView extends Region {
     // Named messages need no legend, and opened cards need the height.
     notes.setLegendWanted(band == null);
     var aboveNotes = band == null ? notes.reserveSpace(free, textSize()) : free;
-    var room = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
-    var area = places.reserveSpace(room, snapshot);
-    nodes.popover.dock(places.dock());
+    var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
+    places.chooseOpened(snapshot);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     // The table would cover the cards of a zoomed graph.
     var showsMerge = model.presentation().get().showsMerge() && camera.viewport().showsAll();
@@ -419,6 +416,8 @@ public final class GraphView extends Region {
     treeDisplay.setMergeShown(table.isPresent());
     var top = merge.reserveSpace(table, area, textSize().notes(), isHeld);
     plan = places.at(now, sides.origin(), textSize(), top, model.frameNanos());
+    plan = places.withOpened(plan, model.selection().selectedNodeProperty().get());
+    notes.setOpeningHint(places.opensOnlySelected() && plan.opened().isEmpty());
     merge.follow(places.progress());
     viewportPane.show(snapshot.nodes().size(), free);
     setClip(camera.clip(new Box(0, 0, getWidth(), getHeight())));
@@ -494,13 +493,7 @@ public final class GraphView extends Region {
         merge.picture(palette()),
         band == null
             ? Registrations.NONE
-            : band.registrations(now.snapshot(), this::cardOf, textSize()));
-  }
-
-  /// Returns a node's opened card if it has two.
-  private @Nullable Box cardOf(String node) {
-    var dock = places.dock();
-    return dock != null && node.equals(nodes.popover.node()) ? dock.box() : plan.find(node);
+            : band.registrations(now.snapshot(), plan::find, textSize()));
   }
 
   private void previewUpdate() {
@@ -509,6 +502,9 @@ public final class GraphView extends Region {
   }
 
   private void select() {
+    if (places.opensOnlySelected()) {
+      requestLayout(); // not at once, because a click on the card's button has yet to end
+    }
     planLinks();
     refresh();
   }
@@ -598,7 +594,7 @@ public final class GraphView extends Region {
 
     @Override
     public boolean isPopoverOpen() {
-      return nodes.popover.box() != null;
+      return nodes.popover.box() != null || !plan.opened().isEmpty();
     }
 
     @Override

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
 import hearsay.ui.graph.GraphView;
-import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,28 +46,28 @@ class InsideClicksOnScreenTest {
 
   @Test
   @Tag("long")
-  void aboveFiveNodesTheDockFollowsTheSelectionAndNoCardMoves() throws IOException {
-    lab.viewModel().cluster().addNode();
+  void aboveSevenNodesAClickOpensItsCardAndNoOtherMoves() throws IOException {
+    for (int added = 0; added < 3; added++) {
+      lab.viewModel().cluster().addNode();
+    }
     lab.until(
-        () -> lab.isShown("#node-n6") && !graph().areCardsMoving() && docked().name().equals("n6"));
-    var before = lab.center("n4");
+        () -> lab.isShown("#node-n8") && lab.isShown("#opening-hint") && !graph().areCardsMoving());
+    var before = lab.center("n1");
+
+    lab.click(lab.center("n4"));
+    lab.until(() -> lab.isShown("#inside-n4") && !lab.isShown("#opening-hint"));
+    assertThat(lab.onFx(() -> graph().lookupAll(".card"))).hasSize(8);
+    assertThat(lab.center("n1")).isEqualTo(before);
 
     lab.click(lab.onFx(() -> plus(lab.node("#node-n4"))));
     lab.until(() -> lab.values().get(3) == 1);
-    lab.click(before);
-    lab.until(() -> docked().name().equals("n4"));
-    assertThat(lab.center("n4")).isEqualTo(before);
 
-    lab.click(lab.onFx(() -> plus(docked())));
-    lab.until(() -> lab.values().get(3) == 2);
+    lab.robot().type(KeyCode.ESCAPE);
+    lab.until(() -> !lab.isShown("#inside-n4"));
   }
 
   private GraphView graph() {
     return (GraphView) lab.node("#graph");
-  }
-
-  private NodeCard docked() {
-    return (NodeCard) lab.node(".popover");
   }
 
   private Route route(Link link) {

@@ -1,5 +1,7 @@
 package hearsay.ui.shell;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
@@ -14,7 +16,7 @@ class NewcomerOnScreenTest {
       new LabOnScreen(ClusterSettings.of(5).withSomeDiscovery(), DetailLevel.LECTURE);
 
   @Test
-  void sixthNodeIsOpenedInPlaceOfTheSelectedOne() {
+  void aNewcomerIsDrawnOnceAndLeavesTheSelectedNodeOpen() {
     var model = lab.viewModel();
     lab.run(() -> model.appearance().stageProperty().set(StageView.INSIDE));
     lab.run(() -> model.selection().selectedNodeProperty().set("n1"));
@@ -24,6 +26,7 @@ class NewcomerOnScreenTest {
 
     lab.run(() -> model.choice().shape().addOne());
 
-    lab.until(() -> lab.isShown("#crash-n6") && !lab.isShown("#crash-n1"));
+    lab.until(() -> lab.isShown("#node-n6") && lab.isShown("#crash-n1"));
+    assertThat(lab.onFx(() -> lab.node("#graph").lookupAll(".card"))).hasSize(6);
   }
 }

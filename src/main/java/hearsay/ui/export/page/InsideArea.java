@@ -27,6 +27,7 @@ import java.util.function.Consumer;
 /// A slide has the window's layout. A phone has one row of compact cards, in an area that is low
 /// enough for a question to fit below it, so that the picture is the same in every press.
 record InsideArea(Band band, boolean isPhone) {
+  /// The most that a phone has room for. All shapes share the contents of their cards.
   static final int MAX_OPENED = 5;
 
   private static final Box SLIDE = new Box(0, 0, 1080, 400);
@@ -93,7 +94,8 @@ record InsideArea(Band band, boolean isPhone) {
     }
     double width = cards().width();
     double height = cards().height();
-    var usual = ClusterLayout.plan(width, height, names, now, Map.of(), PageGraph.TEXT, !isPhone);
+    boolean isOpened = !isPhone && names.size() <= MAX_OPENED;
+    var usual = ClusterLayout.plan(width, height, names, now, Map.of(), PageGraph.TEXT, isOpened);
     return Arrangement.of(now, usual, 0).apply(usual, width, height, now, Map.of(), PageGraph.TEXT);
   }
 

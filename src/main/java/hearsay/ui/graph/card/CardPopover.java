@@ -1,34 +1,25 @@
 package hearsay.ui.graph.card;
 
 import hearsay.journal.description.Description.Kind;
-import hearsay.journal.event.NodeNames;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.layout.Dock;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.selection.SelectionState;
-import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Stream;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
 /// The full card that opens when a node's disc is clicked. The popover closes on Escape, on a click
-/// elsewhere, or when the selection is cleared. In a [Dock], it stays and shows the selected node.
+/// elsewhere, or when the selection is cleared.
 public final class CardPopover extends Pane {
   private final NodeCard.Factory factory;
-  private final SelectionState selectionState;
   private @Nullable NodeCard card;
-  private @Nullable Dock dock;
 
   public CardPopover(NodeCard.Factory factory, SelectionState selectionState) {
     this.factory = factory;
-    this.selectionState = selectionState;
     setManaged(false);
     setPickOnBounds(false);
     selectionState
@@ -40,15 +31,6 @@ public final class CardPopover extends Pane {
         });
   }
 
-  /// Sets the place at which the next [#show] puts the card; null to open it beside a clicked disc.
-  public void dock(@Nullable Dock place) {
-    var wasDocked = dock != null;
-    dock = place;
-    if (wasDocked) {
-      close();
-    }
-  }
-
   public void open(String node) {
     var opened = factory.create(node, () -> {}, () -> new Box(0, 0, getWidth(), getHeight()));
     opened.getStyleClass().add("popover");
@@ -57,10 +39,8 @@ public final class CardPopover extends Pane {
   }
 
   public void close() {
-    if (dock == null) {
-      getChildren().clear();
-      card = null;
-    }
+    getChildren().clear();
+    card = null;
   }
 
   /// Closes the popover and returns whether it was open.
@@ -75,22 +55,21 @@ public final class CardPopover extends Pane {
     return card == null ? "" : card.name();
   }
 
-  /// The popover's bounds; null while closed or docked.
+  /// The popover's bounds; null while closed.
   public @Nullable Box box() {
-    return card == null || dock != null
+    return card == null
         ? null
         : new Box(card.getLayoutX(), card.getLayoutY(), card.getWidth(), card.getHeight());
   }
 
   /// Updates the popover, or closes it if its node is no longer drawn as a disc.
   public void show(Map<String, CardModel> models, CardPlan plan, double em) {
-    if (dock != null) {
-      showDocked(models, dock);
-      return;
-    }
     var shown = models.get(node());
     var disc = plan.boxes().get(node());
-    if (card == null || shown == null || disc == null || plan.metrics().size() != CardSize.DOT) {
+    if (card == null
+        || shown == null
+        || disc == null
+        || plan.metrics(node()).size() != CardSize.DOT) {
       close();
       return;
     }
@@ -106,27 +85,5 @@ public final class CardPopover extends Pane {
     var box = new Box(x, y, metrics.width(), metrics.height());
     var placed = box.clampedTo(getWidth(), getHeight(), 8);
     card.resizeRelocate(placed.x(), placed.y(), placed.width(), placed.height());
-  }
-
-  private void showDocked(Map<String, CardModel> models, Dock place) {
-    var node = chosen(models.keySet(), place);
-    if (!node.equals(node())) {
-      open(node);
-    }
-    var opened = Objects.requireNonNull(card);
-    opened.show(Objects.requireNonNull(models.get(node)), place.metrics());
-    opened.place(place.box());
-  }
-
-  /// Returns which of the cards the next [#show] puts in the dock: one, or none without a dock.
-  public Set<String> docked(Set<String> cards) {
-    return dock == null || cards.isEmpty() ? Set.of() : Set.of(chosen(cards, dock));
-  }
-
-  private String chosen(Set<String> cards, Dock place) {
-    return Stream.of(selectionState.selectedNodeProperty().get(), place.newest())
-        .filter(cards::contains)
-        .findFirst()
-        .orElseGet(() -> Collections.min(cards, NodeNames.ORDER));
   }
 }

@@ -71,6 +71,8 @@ public final class NameTags extends Pane {
             (why.lines().isEmpty() ? narrated : why.nodes()).stream())
         .filter(among.boxes()::containsKey)
         .filter(node -> !node.equals(CollapsedNodes.NAME))
+        .filter(node ->
+            among.opened().keySet().stream().map(among::box).noneMatch(among.box(node)::overlaps))
         .distinct()
         .toList();
   }

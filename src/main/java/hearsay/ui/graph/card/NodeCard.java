@@ -154,6 +154,7 @@ public final class NodeCard extends Region {
     showBuffer(next, size, isSameLanguage && size.equals(metrics));
     shown = next;
     metrics = size;
+    setViewOrder(size.isOpened() ? -1 : 0); // it may cover closed cards
     locale = language;
     current.show(next, size);
     style(next, size);

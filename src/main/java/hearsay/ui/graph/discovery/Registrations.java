@@ -93,8 +93,8 @@ public record Registrations(List<Call> calls, Box server, double em) {
     double half = TextWidth.of(call.label(), em) / 2 + 0.4 * em;
     double x = Math.min(at.x() - half - 0.7 * em, server.right() - half);
     int colour = call.phase() == Phase.REFUSED ? palette.cutText() : palette.good();
-    surface.box(x, at.y(), half, 0.75 * em, 0.3 * em, 0, colour);
-    surface.text(
-        call.label(), x, at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, palette.onNode());
+    double y = Math.max(at.y(), server.bottom() + 0.9 * em);
+    surface.box(x, y, half, 0.75 * em, 0.3 * em, 0, colour);
+    surface.text(call.label(), x, y + 0.36 * em, Surface.Anchor.MIDDLE, em, true, palette.onNode());
   }
 }

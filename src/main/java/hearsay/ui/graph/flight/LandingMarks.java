@@ -105,7 +105,7 @@ public final class LandingMarks {
     double floor = stage.slots().floor(node);
     // Under the slots of an opened card stand its peers, and a card's label may leave no room.
     var isAbove =
-        stage.plan().metrics().isOpened()
+        stage.plan().metrics(node).isOpened()
             || (floor > card.bottom() + 1 && floor + height > stage.area().bottom());
     double y =
         isAbove

@@ -45,7 +45,9 @@ public final class CardPositions {
   private final Map<String, double[]> arrangedDrags = new HashMap<>();
 
   private boolean hasNewDrag;
-  private @Nullable Dock dock;
+
+  /// The size of the selected card, if the *Inside* stage has no room to open them all.
+  private @Nullable CardMetrics single;
 
   private CardPlan whole = CardPlan.EMPTY;
   private @Nullable ZoomKey zoomKey;
@@ -74,15 +76,37 @@ public final class CardPositions {
     this.camera = camera;
   }
 
-  /// Returns the part of `area` that the [#dock] leaves for the cards.
-  public Box reserveSpace(Box area, ClusterSnapshot snapshot) {
-    dock = isInside() ? Dock.of(area, snapshot) : null;
-    return dock == null ? area : dock.rest();
+  /// Decides how many cards are opened in the camera's area. Call it before the other methods.
+  public void chooseOpened(ClusterSnapshot snapshot) {
+    var form = CardForm.of(snapshot);
+    var isCrowded =
+        isInside() && !OpenedLayout.opensAll(camera.area(), snapshot.nodes().keySet(), form);
+    single = isCrowded ? OpenedLayout.single(camera.area(), form) : null;
   }
 
-  /// Where the selected node is opened, in window coordinates; null if all nodes are, or none.
-  public @Nullable Dock dock() {
-    return dock;
+  /// Whether the *Inside* stage is shown, but has room to open only the selected card.
+  public boolean opensOnlySelected() {
+    return single != null;
+  }
+
+  /// Returns a plan of [#at] in which the `selected` card is opened where it stands, if the stage
+  /// [#opensOnlySelected]. No other card moves for it.
+  public CardPlan withOpened(CardPlan plan, String selected) {
+    var size = single;
+    var closed = plan.boxes().get(selected);
+    var area = camera.area();
+    if (size == null
+        || closed == null
+        || !closed.overlaps(area)
+        || selected.equals(CollapsedNodes.NAME)) {
+      return plan;
+    }
+    var box =
+        Box.around(closed.center(), size.width(), size.height())
+            .moved(-area.x(), -area.y())
+            .clampedTo(area.width(), area.height(), CardPlan.REQUEST_LABEL_EM * size.em())
+            .moved(area.x(), area.y());
+    return plan.withOpened(selected, size, box.snapped());
   }
 
   /// Whether the cards stay legible below a free height of `top` pixels. Only opened cards may not,
@@ -158,7 +182,7 @@ public final class CardPositions {
   }
 
   private boolean isOpened() {
-    return isInside() && dock == null;
+    return isInside() && single == null;
   }
 
   private boolean isMotionReduced() {

@@ -54,7 +54,7 @@ public final class ClusterLayout {
 
   /// Lays out one card per name, even for nodes that never exist at the same time.
   ///
-  /// @param isOpened whether to open the cards, which takes at most five. [Arrangement] and
+  /// @param isOpened whether to open the cards, which takes at most seven. [Arrangement] and
   ///   [hearsay.ui.graph.link.LinkRouter] tell from the plan whether they are opened.
   public static CardPlan plan(
       double width,

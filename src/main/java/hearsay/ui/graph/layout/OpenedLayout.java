@@ -20,7 +20,15 @@ import java.util.stream.Stream;
 /// The layout of a few opened cards, as large as fits: a row with room above it for [Arcs], or two
 /// rows if the area is narrow. The cards stand in name order, and cannot be dragged.
 final class OpenedLayout {
-  static final int MAX_CARDS = 5;
+  static final int MAX_CARDS = 7;
+
+  /// The smallest legible font of an opened card, in pixels.
+  private static final double LEGIBLE_EM = 13;
+
+  /// The greatest share of the width and of the height that a card takes among closed ones.
+  private static final double SINGLE_WIDTH_SHARE = 0.3;
+
+  private static final double SINGLE_HEIGHT_SHARE = 0.65;
 
   /// In two rows, more cards than this would stand in the way of links.
   private static final int MAX_IN_TWO_ROWS = 4;
@@ -34,7 +42,7 @@ final class OpenedLayout {
   private static final double MIN_EM = 4;
 
   // The remaining lengths are in em.
-  static final double MARGIN = 0.6;
+  private static final double MARGIN = 0.6;
   private static final double MIN_GAP = 0.8;
 
   /// A tall card grows up to this width, for a longer log, while that leaves [#GROWN_GAP] beside
@@ -82,6 +90,23 @@ final class OpenedLayout {
             : islands.stream()
                 .map(it -> new Group(it.body(), NodeNames.sorted(it.cards())))
                 .toList();
+  }
+
+  /// Whether an area has room to open all cards. Where even a [#single] card would be hard to read,
+  /// they need not be larger than that.
+  static boolean opensAll(Box area, Collection<String> names, CardForm form) {
+    return names.isEmpty()
+        || (names.size() <= MAX_CARDS
+            && plan(area, names, form).metrics().em()
+                >= Math.min(LEGIBLE_EM, single(area, form).em()));
+  }
+
+  /// Returns the size of the one card that is opened among closed ones.
+  static CardMetrics single(Box area, CardForm form) {
+    var room =
+        new Box(0, 0, SINGLE_WIDTH_SHARE * area.width(), SINGLE_HEIGHT_SHARE * area.height());
+    var alone = new Group(room, List.of("n1"));
+    return new OpenedLayout(alone, Arrangement.USUAL, form, 1, false).largest(MAX_EM).metrics();
   }
 
   /// Lays out at least one card within an area.

@@ -28,6 +28,9 @@ public final class Arcs {
   /// The distance between the ends of two arcs on one card, in em.
   private static final double FOOT_EMS = 1.3;
 
+  /// The most that all the ends on one card take, in em. It keeps the lowest arcs long enough.
+  private static final double FEET_EMS = 7;
+
   /// An arc starts this far above its card, in pixels, so that rounding cannot hide its foot.
   private static final double LIFT = 2;
 
@@ -129,8 +132,8 @@ public final class Arcs {
   private Point foot(Link link) {
     var card = plan.box(link.from());
     var place = Math.floorMod(row.indexOf(link.from()) - row.indexOf(link.to()), row.size());
-    return new Point(
-        card.center().x() + (place - row.size() / 2.0) * FOOT_EMS * em, card.y() - LIFT);
+    var step = Math.min(FOOT_EMS, FEET_EMS / (row.size() - 1)) * em;
+    return new Point(card.center().x() + (place - row.size() / 2.0) * step, card.y() - LIFT);
   }
 
   private static List<Point> arc(Point start, Point end, double height) {

@@ -16,13 +16,15 @@ import org.jspecify.annotations.Nullable;
 /// @param collapsedMetrics the dimensions of the shared card, which may be smaller than the others
 /// @param islands the sides of a partition in screen order; empty unless they stand apart
 /// @param bends the shapes of the links that are not straight
+/// @param opened the dimensions of a card that is opened among closed ones, and may cover them
 public record CardPlan(
     CardMetrics metrics,
     Map<String, Box> boxes,
     CollapsedNodes collapsed,
     CardMetrics collapsedMetrics,
     List<Island> islands,
-    Bends bends) {
+    Bends bends,
+    Map<String, CardMetrics> opened) {
   public static final CardPlan EMPTY = new CardPlan(CardMetrics.full(16), Map.of());
 
   private static final double BADGE_WIDTH_EM = 7.7;
@@ -42,13 +44,32 @@ public record CardPlan(
     this(metrics, boxes, collapsed, collapsedMetrics, islands, Bends.NONE);
   }
 
+  public CardPlan(
+      CardMetrics metrics,
+      Map<String, Box> boxes,
+      CollapsedNodes collapsed,
+      CardMetrics collapsedMetrics,
+      List<Island> islands,
+      Bends bends) {
+    this(metrics, boxes, collapsed, collapsedMetrics, islands, bends, Map.of());
+  }
+
   public CardPlan {
+    opened = Map.copyOf(opened);
     boxes = Collections.unmodifiableMap(new LinkedHashMap<>(boxes));
     islands = List.copyOf(islands);
   }
 
   public CardMetrics metrics(String card) {
-    return card.equals(CollapsedNodes.NAME) ? collapsedMetrics : metrics;
+    return card.equals(CollapsedNodes.NAME) ? collapsedMetrics : opened.getOrDefault(card, metrics);
+  }
+
+  /// Returns a plan in which one card is opened, in a larger box.
+  public CardPlan withOpened(String card, CardMetrics size, Box box) {
+    var all = new LinkedHashMap<>(boxes);
+    all.put(card, box);
+    return new CardPlan(
+        metrics, all, collapsed, collapsedMetrics, islands, bends, Map.of(card, size));
   }
 
   /// The bounds of the card that represents a node; null if there is none.
@@ -82,7 +103,7 @@ public record CardPlan(
   }
 
   public CardPlan with(Bends others) {
-    return new CardPlan(metrics, boxes, collapsed, collapsedMetrics, islands, others);
+    return new CardPlan(metrics, boxes, collapsed, collapsedMetrics, islands, others, opened);
   }
 
   /// The room above each full card that a badge such as "lacks 2 updates" may take.
@@ -125,6 +146,6 @@ public record CardPlan(
   public CardPlan snapped() {
     var sharp = new LinkedHashMap<String, Box>();
     boxes.forEach((name, box) -> sharp.put(name, box.snapped()));
-    return new CardPlan(metrics, sharp, collapsed, collapsedMetrics, islands, bends);
+    return new CardPlan(metrics, sharp, collapsed, collapsedMetrics, islands, bends, opened);
   }
 }

@@ -37,39 +37,47 @@ class InsidePositionsTest {
   private final GraphWorld five = GraphWorld.mesh(5);
 
   @ParameterizedTest
-  @ValueSource(ints = {6, 12, 150})
-  void aLargerClusterStandsBesideTheDock(int count) {
-    var plan = inside(GraphWorld.of(Topology.RING, count), INSIDE);
-    var dock = requireNonNull(positions.dock());
+  @ValueSource(ints = {8, 12, 150})
+  void aLargerClusterOpensTheSelectedCardWhereItStands(int count) {
+    var world = GraphWorld.of(Topology.RING, count);
+    var closed = inside(world, INSIDE);
+    assertThat(closed.metrics().isOpened()).isFalse();
+    assertThat(positions.withOpened(closed, "")).isEqualTo(closed);
 
-    assertThat(dock.metrics().isOpened()).isTrue();
-    assertThat(dock.metrics().em()).isGreaterThan(20);
-    assertThat(INSIDE.contains(dock.box())).isTrue();
-    assertThat(plan.metrics().isOpened()).isFalse();
-    assertThat(plan.boxes().values())
-        .hasSize(count)
-        .allMatch(box -> INSIDE.contains(box) && box.right() < dock.box().x());
+    for (var node : List.of("n1", "n3", "n5", "n8")) {
+      var plan = positions.withOpened(closed, node);
+
+      assertThat(plan.metrics(node).isOpened()).isTrue();
+      assertThat(plan.metrics(node).em()).isGreaterThan(15);
+      assertThat(plan.box(node).grown(plan.metrics(node).em()).overlaps(closed.box(node))).isTrue();
+      assertThat(plan.boxes().values()).hasSize(count).allMatch(INSIDE::contains);
+      for (var other : world.names.stream().filter(it -> !it.equals(node)).toList()) {
+        assertThat(plan.box(other)).isEqualTo(closed.box(other));
+        assertThat(plan.metrics(other).isOpened()).isFalse();
+        assertThat(requireNonNull(plan.route(new Link(node, other))).length()).isFinite();
+      }
+    }
   }
 
   @Test
   @Tag("long")
-  void aThousandNodesStandBesideTheDock() {
-    aLargerClusterStandsBesideTheDock(1000);
+  void aThousandNodesOpenTheSelectedCard() {
+    aLargerClusterOpensTheSelectedCardWhereItStands(1000);
   }
 
   @ParameterizedTest
-  @CsvSource({"5, 900, true", "3, 683, true", "5, 683, false"})
+  @CsvSource({"7, 1280, true", "8, 2560, false", "5, 900, true", "3, 683, true", "5, 683, false"})
   void allCardsAreOpenedWhileTheyAreLegible(int count, double width, boolean areOpened) {
     var plan = inside(GraphWorld.mesh(count), new Box(0, 130, width, 400));
 
     assertThat(plan.metrics().isOpened()).isEqualTo(areOpened);
-    assertThat(positions.dock() == null).isEqualTo(areOpened);
+    assertThat(positions.opensOnlySelected()).isEqualTo(!areOpened);
   }
 
   @ParameterizedTest
   @CsvSource({"1, 1", "1366, 1", "1, 400", "200, 60"})
   void aTinyAreaStillPlacesEveryCardAndLink(double width, double height) {
-    for (var world : List.of(five, GraphWorld.mesh(3).split(1), GraphWorld.mesh(6))) {
+    for (var world : List.of(five, GraphWorld.mesh(3).split(1), GraphWorld.mesh(8))) {
       var plan = inside(world, new Box(0, 0, width, height));
 
       assertThat(plan.boxes()).hasSameSizeAs(world.names);
@@ -86,7 +94,7 @@ class InsidePositionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {5, 6})
+  @ValueSource(ints = {5, 8})
   void draggedPositionsAreNeitherAppliedNorChanged(int count) {
     var world = GraphWorld.mesh(count);
     var undragged = inside(world, INSIDE);
@@ -149,7 +157,8 @@ class InsidePositionsTest {
 
   private CardPlan shown(GraphWorld world, Box area, boolean isJump, long nanos) {
     var now = world.snapshot();
-    camera.fit(positions.reserveSpace(area, now), world.names.size());
+    camera.fit(area, world.names.size());
+    positions.chooseOpened(now);
     return positions.at(
         new ShownMoment(now, now, List.of(), isJump, true, 0, 0), now, TEXT, 0, nanos);
   }

@@ -75,7 +75,9 @@ class OpenedLayoutTest {
   @MethodSource("areas")
   void cardsStandOnTheirIslandsAndLinksPassBelowTheHeadings(Box area) {
     var splits =
-        Stream.of("ab", "aab", "aba", "abc", "aabb", "abab", "aaab", "aabbb", "abaaa", "abcab");
+        Stream.of(
+            "ab", "aab", "aba", "abc", "aabb", "abab", "aaab", "aabbb", "abaaa", "abcab", "aaabbbb",
+            "abbbbbb");
     for (var split : splits.filter(it -> it.length() <= maxCards(area)).toList()) {
       var now = Splits.world(split).snapshot();
       var plan = plan(now, area);
@@ -92,7 +94,15 @@ class OpenedLayoutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"aaa, 20", "aaaa, 19", "aaaaa, 18", "aab, 19", "aabbb, 17"})
+  @CsvSource({
+    "aaa, 20",
+    "aaaa, 19",
+    "aaaaa, 18",
+    "aab, 19",
+    "aabbb, 17",
+    "aaaaaaa, 14",
+    "aaabbbb, 13"
+  })
   void theWindowHasLargeCardsAndRoomForTwoMessagesOnEachLink(String split, double minEm) {
     var now = Splits.world(split).snapshot();
     var plan = plan(now, WINDOW);
@@ -152,7 +162,7 @@ class OpenedLayoutTest {
   }
 
   private static int maxCards(Box area) {
-    return area.width() < 900 ? 4 : 5;
+    return area.width() < 900 ? 4 : area.width() < 1280 ? 5 : 7;
   }
 
   private static void assertUsable(CardPlan plan, ClusterSnapshot now, Box area) {
