@@ -8,13 +8,12 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.discovery.Registrations;
-import hearsay.ui.graph.discovery.ServerButton;
+import hearsay.ui.graph.discovery.ServerControls;
 import hearsay.ui.graph.discovery.ServerList;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.Band;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.inside.ShownBytes;
-import hearsay.ui.graph.link.GesturePane;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
@@ -38,7 +37,7 @@ final class BandLayer {
   /// Draws nothing, but gives screen readers the place and the text of the bytes.
   private final Region bytesText = new Region();
 
-  private final ServerButton server;
+  private final ServerControls server;
   private final ShownBytes shownBytes = new ShownBytes();
   private @Nullable Band band;
   private @Nullable ServerList list;
@@ -46,36 +45,39 @@ final class BandLayer {
   private List<Object> painted = List.of();
 
   /// Fills `host`, whose origin is that of the graph.
-  BandLayer(LabViewModel model, Pane host, GesturePane gestures) {
+  BandLayer(LabViewModel model, Pane host) {
     this.model = model;
     this.host = host;
-    server = new ServerButton(model.discovery(), model.operations(), gestures);
+    server = new ServerControls(model.discovery(), model.operations());
     bytesText.setId("bytes");
     bytesText.setManaged(false);
     bytesText.setMouseTransparent(true);
     bytesText.setAccessibleRole(AccessibleRole.TEXT);
-    host.getChildren().setAll(pixels, bytesText, server);
-    host.applyCss(); // during layout, JavaFX's own CSS pass is already over
+    host.getChildren().setAll(pixels, bytesText);
+    host.getChildren().addAll(server.nodes());
   }
 
   /// Places the panels at the top of `stage`, and returns the room that remains.
   Box reserveSpace(Box stage, ShownMoment now, TextSize text, double scale) {
-    band = Band.of(stage, now.snapshot().environment().discovery() != null, text.notes());
-    place(bytesText, band.bytes());
-    place(server, band.server());
+    var subject = model.presentation().get().scene().subject();
+    band = Band.of(stage, subject, now.snapshot().environment().discovery() != null, text.notes());
+    var box = band.bytes();
+    bytesText.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+    server.place(band.server());
+    host.applyCss(); // during layout, JavaFX's own CSS pass is already over
     pixels.fit(stage.width(), band.rest().y() + 1, scale);
     painted = List.of();
     list = null;
     return band.rest();
   }
 
-  private static void place(Region region, Box box) {
-    region.resizeRelocate(box.x(), box.y(), box.width(), box.height());
+  private static boolean isShown(Box panel) {
+    return Math.min(panel.width(), panel.height()) >= MIN_SIDE;
   }
 
   Registrations registrations(
       ClusterSnapshot now, Function<String, @Nullable Box> cards, TextSize text) {
-    return band == null
+    return band == null || !isShown(band.server())
         ? Registrations.NONE
         : Registrations.of(now, cards, band.server(), text.notes());
   }
@@ -83,30 +85,34 @@ final class BandLayer {
   /// Repaints the panels if they have changed.
   void show(ShownMoment now, @Nullable FrameKey picked, Palette palette) {
     var places = band;
-    if (places == null || Math.min(places.bytes().width(), places.bytes().height()) < MIN_SIDE) {
+    if (places == null) {
       return;
     }
     var journal = model.timeline().journal();
-    var discovery = now.snapshot().environment().discovery();
+    var discovery = isShown(places.server()) ? now.snapshot().environment().discovery() : null;
     if (discovery != null && (list == null || !discovery.equals(listed))) {
       list = new ServerList(journal, now.snapshot(), discovery);
       listed = discovery;
     }
     var entries = Optional.ofNullable(list).map(it -> it.at(now.second() * 1000));
     var bytes =
-        shownBytes.at(
-            journal,
-            now.snapshot(),
-            model.landings(),
-            picked,
-            model.presentation().get().concealed());
+        Optional.of(shownBytes)
+            .filter(_ -> isShown(places.bytes()))
+            .map(it ->
+                it.at(
+                    journal,
+                    now.snapshot(),
+                    model.landings(),
+                    picked,
+                    model.presentation().get().concealed()));
     List<Object> key = List.of(bytes, entries, palette, Language.current());
     if (!key.equals(painted)) {
       painted = key;
-      bytesText.setAccessibleText(bytes.text());
+      bytesText.setVisible(bytes.isPresent());
+      bytesText.setAccessibleText(bytes.map(Panel::text).orElse(""));
       server.show(discovery, entries.map(Panel::text).orElse(""));
       pixels.drawBase(surface -> {
-        bytes.paint(surface, places.bytes(), palette);
+        bytes.ifPresent(it -> it.paint(surface, places.bytes(), palette));
         entries.ifPresent(it -> it.paint(surface, places.server(), palette));
       });
       pixels.draw(_ -> {});
@@ -114,7 +120,6 @@ final class BandLayer {
   }
 
   void close() {
-    server.leave();
     host.getChildren().clear();
   }
 }

@@ -191,6 +191,11 @@ public final class GraphView extends Region {
             widthProperty(),
             heightProperty())
         .forEach(cause -> cause.addListener(any -> requestLayout()));
+    model
+        .presentation()
+        .property()
+        .map(it -> it.scene().subject())
+        .subscribe((_, _) -> requestLayout());
     model.selection().selectedNodeProperty().addListener(any -> select());
     model.selection().selectionProperty().addListener(any -> refresh());
     model.selection().highlightProperty().addListener(any -> refresh());
@@ -448,7 +453,7 @@ public final class GraphView extends Region {
   /// Returns what the *Inside* stage, if it is shown, leaves of `all` for the cards.
   private Box reserveBand(Box all) {
     if (model.appearance().stageProperty().get() == StageView.INSIDE) {
-      band = band == null ? new BandLayer(model, bandHost, gestures) : band;
+      band = band == null ? new BandLayer(model, bandHost) : band;
       return band.reserveSpace(all, now, textSize(), outputScale());
     }
     if (band != null) {

@@ -111,12 +111,13 @@ class ArchitectureOnScreenTest {
   }
 
   @Test
-  void hoverSaysWhatAClickWillDo() {
+  void theButtonSaysWhatAClickWillDo() {
     showArchitecture();
+    untilText("#discovery-server", GRAPH.text("server.stop"));
 
-    robot.moveTo("#discovery-server").moveBy(2, 1);
+    click();
 
-    untilText("#graph-tip", GRAPH.text("server.running.click"));
+    untilText("#discovery-server", GRAPH.text("server.start"));
   }
 
   @Test
@@ -203,7 +204,7 @@ class ArchitectureOnScreenTest {
 
   private void untilServerSays(String text) {
     until(() ->
-        labelOrNode("#discovery-server")
+        labelOrNode("#discovery-list")
             .filter(node -> node.getAccessibleText().contains(text))
             .isPresent());
   }

@@ -15,6 +15,7 @@ import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.OpenedForm;
+import hearsay.ui.model.presentation.InsideSubject;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,6 +44,7 @@ record InsideArea(Band band, boolean isPhone) {
   private static final double EM = 12;
   private static final double BYTES_HEIGHT = 60;
   private static final double SERVER_HEIGHT = 37;
+  private static final double LONE_SERVER_HEIGHT = 84;
   private static final double FACE_HEIGHT = 60;
   private static final double MAX_CARD_WIDTH = 170;
   private static final double GAP = 4;
@@ -53,8 +55,8 @@ record InsideArea(Band band, boolean isPhone) {
   /// The share of the room above the cards that links leave free, for the mark on a cut one.
   private static final double MARK_SHARE = 0.1;
 
-  static InsideArea slide(boolean hasServer) {
-    var band = Band.of(SLIDE, hasServer, PageGraph.TEXT.notes());
+  static InsideArea slide(InsideSubject subject, boolean hasServer) {
+    var band = Band.of(SLIDE, subject, hasServer, PageGraph.TEXT.notes());
     double up = -band.rest().y() - 2 * GAP;
     return new InsideArea(
         new Band(
@@ -64,10 +66,14 @@ record InsideArea(Band band, boolean isPhone) {
         /* isPhone= */ false);
   }
 
-  static InsideArea phone(Box stage, boolean hasServer) {
+  static InsideArea phone(Box stage, boolean hasBytes, boolean hasServer) {
     double width = stage.width() - 2;
-    var server = hasServer ? new Box(1, -SERVER_HEIGHT, width, SERVER_HEIGHT) : new Box(0, 0, 0, 0);
-    var bytes = new Box(1, (hasServer ? server.y() - GAP : 0) - BYTES_HEIGHT, width, BYTES_HEIGHT);
+    double height = hasBytes ? SERVER_HEIGHT : LONE_SERVER_HEIGHT;
+    var server = hasServer ? new Box(1, -height, width, height) : new Box(0, 0, 0, 0);
+    var bytes =
+        hasBytes
+            ? new Box(1, (hasServer ? server.y() - GAP : 0) - BYTES_HEIGHT, width, BYTES_HEIGHT)
+            : new Box(0, server.y(), 0, 0);
     var rest = new Box(0, 0, stage.width(), stage.height() + bytes.y());
     return new InsideArea(new Band(bytes, server, rest), /* isPhone= */ true);
   }

@@ -131,7 +131,7 @@ final class PageData {
             presses.stream().anyMatch(PagePress::hasDiagram) ? last : journal.begin(),
             isStory,
             pictures);
-    inside = new PageInside(journal, isStory);
+    inside = new PageInside(journal, isStory, presses.getFirst().subject());
     unreadMarks = new ArrayDeque<>(session.bookmarks());
     shown = journal.snapshotAt(first);
     press = presses.getFirst();

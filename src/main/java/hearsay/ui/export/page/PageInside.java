@@ -13,6 +13,7 @@ import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.inside.ShownBytes;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.InsideSubject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// and the lower part of each opened card.
 final class PageInside {
   private final Journal journal;
+  private final InsideSubject subject;
   private final PageServer server;
   private final ShownBytes bytes = new ShownBytes();
   private final NodePanels nodePanels = new NodePanels();
@@ -43,12 +45,13 @@ final class PageInside {
   /// Whether a node joins or the server stops. Only then does a phone spare the room for its list.
   private boolean isServerInvolved;
 
-  private record Panels(Panel bytes, Optional<Panel> server, Map<String, Panel> nodes) {}
+  private record Panels(Optional<Panel> bytes, Optional<Panel> server, Map<String, Panel> nodes) {}
 
   private record Moment(Panels panels, ClusterSnapshot now) {}
 
-  PageInside(Journal journal, boolean isStory) {
+  PageInside(Journal journal, boolean isStory, InsideSubject subject) {
     this.journal = journal;
+    this.subject = subject;
     server = new PageServer(journal, isStory);
   }
 
@@ -90,7 +93,11 @@ final class PageInside {
     opened(now).forEach(it -> nodes.put(it, nodePanels.of(journal, now, it, time(it), concealed)));
     var panels =
         new Panels(
-            bytes.at(journal, now, landings, null, concealed), server.at(now, millis), nodes);
+            subject.hasBytes()
+                ? Optional.of(bytes.at(journal, now, landings, null, concealed))
+                : Optional.empty(),
+            subject.hasServer() ? server.at(now, millis) : Optional.empty(),
+            nodes);
     var last = moments.isEmpty() ? null : moments.lastEntry().getValue();
     if (last == null
         || !last.panels.equals(panels)
@@ -111,9 +118,9 @@ final class PageInside {
     return moments.isEmpty()
         ? List.of()
         : List.of(
-            InsideArea.slide(hasServer),
-            InsideArea.phone(InsideArea.PHONE, isListed),
-            InsideArea.phone(InsideArea.LOW_PHONE, isListed));
+            InsideArea.slide(subject, hasServer),
+            InsideArea.phone(InsideArea.PHONE, subject.hasBytes(), isListed),
+            InsideArea.phone(InsideArea.LOW_PHONE, subject.hasBytes(), isListed));
   }
 
   /// Adds the tracks of the panels' pictures to a layout. A card's picture starts at the origin, so
@@ -133,7 +140,8 @@ final class PageInside {
     for (long millis : times) {
       var moment = Objects.requireNonNull(moments.floorEntry(millis)).getValue();
       var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
-      tops.getFirst().set(millis, pictures.add(area.drawing(moment.panels.bytes, band.bytes())));
+      moment.panels.bytes.ifPresent(
+          it -> tops.getFirst().set(millis, pictures.add(area.drawing(it, band.bytes()))));
       var list = moment.panels.server.filter(_ -> band.server().width() > 0);
       list.ifPresent(
           it -> tops.getLast().set(millis, pictures.add(area.drawing(it, band.server()))));
@@ -149,7 +157,7 @@ final class PageInside {
       }
     }
     layout
-        .put("top", band.bytes().y() - 1)
+        .put("top", Math.min(band.bytes().y(), band.server().y()) - 1)
         .putPOJO("band", tops.stream().map(Track::json).toList())
         .putPOJO("registrations", calls.json())
         .putPOJO("parts", parts.stream().map(Track::json).toList());
@@ -170,7 +178,7 @@ final class PageInside {
   private static List<String> texts(Moment moment) {
     var panels = moment.panels;
     var texts = new ArrayList<String>();
-    Stream.concat(Stream.of(panels.bytes), panels.server.stream())
+    Stream.concat(panels.bytes.stream(), panels.server.stream())
         .forEach(it -> texts.add(it.text()));
     for (var node : NodeNames.sorted(panels.nodes.keySet())) {
       var name = moment.now.names().name(moment.now.displayName(node));

@@ -11,6 +11,7 @@ import hearsay.story.Cue;
 import hearsay.story.Press;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.presentation.InsideSubject;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.presentation.ShownPlace;
 import hearsay.ui.model.settings.StageView;
@@ -40,6 +41,7 @@ record PagePress(
     Set<Concealed> concealed,
     boolean showsOnlyEvents,
     Cue.Stage stage,
+    InsideSubject subject,
     Labelling labels,
     boolean canSwitch) {
 
@@ -67,7 +69,8 @@ record PagePress(
               .collect(Collectors.joining(" · "));
       var shown =
           Presentation.of(
-              new WindowMode.Presenting(), ShownPlace.of(scene.presses(), presses.size()));
+              new WindowMode.Presenting(),
+              ShownPlace.of(scene.presses(), scene.scene().steps(), presses.size()));
       var show =
           new Cue.Show(
               shown.stage().views().stream()
@@ -87,6 +90,7 @@ record PagePress(
               shown.concealed(),
               shown.showsOnlyEvents(),
               options.stageOr(show),
+              shown.scene().subject(),
               options.labelsOr(show),
               canSwitch(end, options) && !shown.board().isAlone()));
     }
@@ -118,6 +122,7 @@ record PagePress(
                     Set.of(),
                     /* showsOnlyEvents= */ false,
                     options.stageOr(show),
+                    InsideSubject.ALL,
                     options.labelsOr(show),
                     canSwitch));
     add.accept(

@@ -61,15 +61,7 @@ record ServerModel(State state, String address, Set<String> registered, boolean 
         : TEXTS.get("server.registered", registered.size());
   }
 
-  String clickHint() {
-    return switch (state) {
-      case RUNNING -> TEXTS.get("server.running.click");
-      case STOPPED -> TEXTS.get("server.stopped.click");
-      case EXTERNAL -> TEXTS.get("server.external.click");
-    };
-  }
-
   String accessibleText() {
-    return TEXTS.get("server.spoken", address, state.text(), registeredText(), clickHint());
+    return TEXTS.get("server.spoken", address, state.text(), registeredText());
   }
 }

@@ -25,7 +25,16 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
   private static final double HEIGHT = 6.2;
   private static final double PADDING = 0.6;
   private static final double LOW_PADDING = 0.3;
-  private static final double MAX_COLUMN = 6.5;
+  private static final double MAX_COLUMN = 13;
+
+  /// From this width on, an entry has its port beside its name, and a larger age.
+  private static final double WIDE_COLUMN = 6.5;
+
+  /// The least width in which the heading also says what the ages are.
+  private static final double MIN_HEADING = 15;
+
+  private static final double BUTTON_WIDTH = 3.9;
+  private static final double BUTTON_HEIGHT = 1.3;
 
   ServerPanel {
     entries = List.copyOf(entries);
@@ -60,9 +69,20 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
         .collect(Collectors.joining("", server.accessibleText(), ""));
   }
 
+  /// Returns the place that a panel leaves free for the button that stops the server.
+  static Box button(Box panel) {
+    double em = em(panel);
+    double x = panel.right() - (PADDING + BUTTON_WIDTH) * em;
+    return new Box(x, panel.y() + 0.45 * em, BUTTON_WIDTH * em, BUTTON_HEIGHT * em).snapped();
+  }
+
+  private static double em(Box panel) {
+    return Math.min(panel.width() / WIDTH, panel.height() / HEIGHT);
+  }
+
   @Override
   public void paint(Surface surface, Box box, Palette palette, double smallest) {
-    double em = Math.min(box.width() / WIDTH, box.height() / HEIGHT);
+    double em = em(box);
     var drawing = new Drawing(surface, palette, Math.max(em, smallest), smallest, em < smallest);
     surface.named(this::text, () -> drawing.paint(this, box));
   }
@@ -92,17 +112,20 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
     private void heading(ServerModel server, boolean hasAges, Box inner) {
       double y = inner.y() + 0.85 * em;
       var title = TEXTS.get("server") + " " + AddressText.withoutLoopback(server.address());
-      var unit = hasAges ? TEXTS.get("server.heartbeat") : "";
-      FittedLine.of(title, em, 0.64 * inner.width(), smallest)
-          .draw(surface, inner.x(), y, Anchor.START, true, palette.ink());
-      FittedLine.of(unit, 0.8 * em, 0.36 * inner.width(), smallest)
-          .draw(surface, inner.right(), y, Anchor.END, false, palette.muted());
+      // Only a phone's panel has a least font size, and it has no button.
+      double width = inner.width() - (smallest == 0 ? (BUTTON_WIDTH + 0.4) * em : 0);
+      boolean hasUnit = hasAges && (isLow || width >= MIN_HEADING * em);
+      var unit = hasUnit ? TEXTS.get("server.heartbeat") : "";
+      var name = FittedLine.of(title, em, (hasUnit ? 0.66 : 1) * width, smallest);
+      name.draw(surface, inner.x(), y, Anchor.START, true, palette.ink());
+      FittedLine.of(unit, 0.8 * em, width - name.width() - 0.6 * em, smallest)
+          .draw(surface, inner.x() + width, y, Anchor.END, false, palette.muted());
     }
 
     private void entries(List<Entry> entries, Box body) {
       int columns = Math.min(entries.size(), isLow ? MAX_DRAWN_IN_LINE : MAX_DRAWN);
       int hidden = entries.size() > columns ? entries.size() - columns + 1 : 0;
-      double width = Math.min(body.width() / columns, (isLow ? 2 : 1) * MAX_COLUMN * em);
+      double width = Math.min(body.width() / columns, MAX_COLUMN * em);
       for (int i = 0; i < columns; i++) {
         var column = new Box(body.x() + i * width, body.y(), width - 0.35 * em, body.height());
         if (i == 0 && hidden > 0) {
@@ -120,7 +143,9 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
       var chip =
           new Box(column.x(), column.y(), isLow ? named + 0.5 * em : column.width(), 1.2 * em);
       box(chip, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
-      middle(entry.name(), chip, 0.95, palette.onNode());
+      boolean isWide = !isLow && column.width() >= WIDE_COLUMN * em;
+      var name = isWide ? (entry.name() + " " + entry.port()).strip() : entry.name();
+      middle(name, chip, 0.95, palette.onNode());
       int ink = entry.isLate() ? palette.cutText() : palette.ink();
       if (isLow) {
         double x = chip.right() + 0.25 * em;
@@ -128,9 +153,12 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
             .draw(surface, x, chip.center().y() + 0.36 * em, Anchor.START, entry.isLate(), ink);
         return;
       }
-      middle(entry.port(), below(chip, 0.95), 0.75, palette.muted());
-      var age = below(below(chip, 0.95), 1.05);
-      middle(entry.age(), age, 0.85, ink);
+      var port = below(chip, isWide ? 0 : 0.95);
+      if (!isWide) {
+        middle(entry.port(), port, 0.75, palette.muted());
+      }
+      var age = below(port, isWide ? 2 : 1.05);
+      middle(entry.age(), age, isWide ? 1.5 : 0.85, ink);
       if (entry.ageSeconds() != Entry.UNKNOWN) {
         var bar = below(age, 0.25);
         double left = 1 - (double) entry.ageSeconds() / entry.lifetimeSeconds();

@@ -1,10 +1,10 @@
 package hearsay.ui.graph.inside;
 
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.model.presentation.InsideSubject;
 
-/// The places of the two panels at the top of the *Inside* stage.
+/// The places of the panels at the top of the *Inside* stage. One that is not shown has no width.
 ///
-/// @param server has no width if the cluster has no discovery server
 /// @param rest what remains of the stage for the cards
 public record Band(Box bytes, Box server, Box rest) {
   // In em.
@@ -14,23 +14,48 @@ public record Band(Box bytes, Box server, Box rest) {
   /// The most of the stage's height that one row of panels takes, and the server of its width.
   private static final double MAX_HEIGHT_SHARE = 0.25;
 
-  private static final double SERVER_SHARE = 0.33;
+  private static final double SERVER_SHARE = 0.35;
 
-  /// Puts the panels side by side or, on an upright stage, one above the other.
+  /// The panel that is the subject of a scene is at least this much higher.
+  private static final double SUBJECT_SCALE = 1.2;
+
+  /// The height that such a panel leaves for the cards, and its own greatest, as shares of the
+  /// stage's width. So the panel gives way when a question takes room, and the cards stay still.
+  private static final double CARDS_OF_WIDTH = 0.26;
+
+  private static final double SUBJECT_OF_WIDTH = 0.23;
+
+  /// Puts the subject's panels side by side or, on an upright stage, one above the other.
   ///
+  /// @param clusterHasServer whether there is a discovery server to show
   /// @param em the font size of other text on the stage
-  public static Band of(Box stage, boolean hasServer, double em) {
+  public static Band of(Box stage, InsideSubject subject, boolean clusterHasServer, double em) {
+    boolean hasBytes = subject.hasBytes();
+    boolean hasServer = subject.hasServer() && clusterHasServer;
+    var none = new Box(stage.x(), stage.y(), 0, 0);
+    if (!hasBytes && !hasServer) {
+      return new Band(none, none, stage);
+    }
     double gap = Math.rint(Math.min(GAP * em, 0.02 * Math.min(stage.width(), stage.height())));
-    double width = stage.width() - 2 * gap;
-    boolean isStacked = hasServer && stage.width() < stage.height();
+    boolean isStacked = hasBytes && hasServer && stage.width() < stage.height();
     double share = isStacked ? 0.6 * MAX_HEIGHT_SHARE : MAX_HEIGHT_SHARE;
-    double height = Math.floor(Math.min(HEIGHT * em, share * stage.height()));
-    double serverWidth = !hasServer ? 0 : isStacked ? width : Math.floor(SERVER_SHARE * width);
-    double bytesWidth = !hasServer || isStacked ? width : width - serverWidth - gap;
-    var bytes = new Box(stage.x() + gap, stage.y() + gap, bytesWidth, height);
-    double serverY = isStacked ? bytes.bottom() + gap : bytes.y();
-    var server = new Box(stage.right() - gap - serverWidth, serverY, serverWidth, height);
-    double top = server.bottom();
-    return new Band(bytes, server, new Box(stage.x(), top, stage.width(), stage.bottom() - top));
+    double usual = Math.min(HEIGHT * em, share * stage.height());
+    double height = Math.floor(subject == InsideSubject.ALL ? usual : enlarged(usual, stage, gap));
+    var row = new Box(stage.x() + gap, stage.y() + gap, stage.width() - 2 * gap, height);
+    var last = isStacked ? row.moved(0, height + gap) : row;
+    var rest = new Box(stage.x(), last.bottom(), stage.width(), stage.bottom() - last.bottom());
+    if (isStacked || !hasBytes || !hasServer) {
+      return new Band(hasBytes ? row : none, hasServer ? last : none, rest);
+    }
+    double serverWidth = Math.floor(SERVER_SHARE * row.width());
+    return new Band(
+        new Box(row.x(), row.y(), row.width() - serverWidth - gap, height),
+        new Box(row.right() - serverWidth, row.y(), serverWidth, height),
+        rest);
+  }
+
+  private static double enlarged(double usual, Box stage, double gap) {
+    double spare = stage.height() - gap - Math.rint(CARDS_OF_WIDTH * stage.width());
+    return Math.max(SUBJECT_SCALE * usual, Math.min(spare, SUBJECT_OF_WIDTH * stage.width()));
   }
 }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The bytes of one message, large and coloured by field. The sender's address, which precedes them
-/// on the socket, stands apart beside the title. The panel draws its own frame.
+/// on the socket, stands apart beside or below the title. The panel draws its own frame.
 ///
 /// @param title names the message, or says why there are no bytes
 public record BytesPanel(String title, @Nullable MessageBytes bytes) implements Panel {
@@ -24,6 +24,13 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
 
   private static final double TITLE_OF_WIDTH = 0.036;
 
+  /// A panel gives the sender a line if it has this share of its width, and this many pixels.
+  private static final double HIGH_OF_WIDTH = 0.16;
+
+  private static final double MIN_HIGH = 170;
+
+  private static final double TITLE_OF_HIGH = 0.12;
+
   /// A box for smaller text than this, such as that of a view without a size, stays empty.
   private static final double MIN_EM = 4;
 
@@ -31,7 +38,11 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
 
   @Override
   public void paint(Surface surface, Box box, Palette palette, double smallest) {
-    var fitting = Math.min(TITLE_OF_HEIGHT * box.height(), TITLE_OF_WIDTH * box.width());
+    var isHigh = smallest == 0 && box.height() >= Math.max(MIN_HIGH, HIGH_OF_WIDTH * box.width());
+    var fitting =
+        Math.min(
+            (isHigh ? TITLE_OF_HIGH : TITLE_OF_HEIGHT) * box.height(),
+            TITLE_OF_WIDTH * box.width());
     var em = Math.max(smallest, Math.rint(fitting));
     if (em < MIN_EM) {
       return;
@@ -46,11 +57,17 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
       hint.draw(surface, at.x(), at.y() + hint.size() / 3, Anchor.MIDDLE, false, palette.muted());
       return;
     }
-    var name = FittedLine.of(title, em, 0.68 * width, smallest);
+    var name = FittedLine.of(title, em, (isHigh ? 1 : 0.68) * width, smallest);
     var baseline = box.y() + 1.3 * em;
     name.draw(surface, left, baseline, Anchor.START, true, palette.ink());
-    sender(bytes, width - name.width() - em / 2, em, smallest)
-        .draw(surface, left + width, baseline, Anchor.END, false, palette.muted());
+    if (isHigh) {
+      baseline += 1.35 * em;
+      sender(bytes, width, 1.2 * em, smallest)
+          .draw(surface, left, baseline, Anchor.START, false, palette.ink());
+    } else {
+      sender(bytes, width - name.width() - em / 2, em, smallest)
+          .draw(surface, left + width, baseline, Anchor.END, false, palette.muted());
+    }
     var top = baseline + 0.45 * em;
     var row = new Box(left, top, width, box.bottom() - 0.1 * em - top);
     BytesRow.fitting(bytes.message(), row, smallest).paint(surface, row, palette);

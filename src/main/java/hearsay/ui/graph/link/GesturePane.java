@@ -114,11 +114,6 @@ public final class GesturePane extends Pane {
         Math.clamp(MAX_OPAQUE_CROSSED / Math.max(1, crossed.getChildren().size()), 0.3, 1));
   }
 
-  public void showTooltipOnly(String text, Point mouse) {
-    clear();
-    showTooltip(text, mouse);
-  }
-
   private void cross(Route route, LinkFrame among) {
     var shape = Styles.styled(new Polyline(), "crossed-link");
     Styles.toggle(shape, "thin", among.isThinned());

@@ -1,10 +1,14 @@
 package hearsay.ui.model.presentation;
 
+import hearsay.journal.event.Command;
+import hearsay.journal.steps.TakenStep;
 import hearsay.run.Script;
 import hearsay.story.Press;
+import hearsay.story.Story;
 import hearsay.ui.model.lesson.Lessons;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// All that a [Presentation] needs to know of the place shown.
 ///
@@ -46,13 +50,20 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
       var outline = script.outline();
       var all = run.presses();
       var question = questionAfter(outline.pressesSoFar());
+      Stream<Command> steps =
+          Stream.concat(
+              run.scene().steps().stream().map(Story.Entry::command),
+              run.steps().stream().map(TakenStep::step));
       return new InStory(
           run.scene().isStory() ? all.subList(outline.pressIndex(), all.size()) : List.of(),
           question,
           run.scene().cues().isEmpty()
               ? new SceneRoom(
-                  question.filter(it -> !it.isRevealed()).stream().toList(), List.of(), 0)
-              : SceneRoom.of(all),
+                  question.filter(it -> !it.isRevealed()).stream().toList(),
+                  List.of(),
+                  0,
+                  InsideSubject.ALL)
+              : SceneRoom.of(all, steps.toList()),
           outline.press().isEmpty(),
           run.isAdapted(),
           !run.scene().cues().isEmpty(),
@@ -89,12 +100,12 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   }
 
   /// Returns the place at one press of a scene that is played by itself, as on a web page.
-  public static ShownPlace of(List<Press> scene, int press) {
+  public static ShownPlace of(List<Press> scene, List<Story.Entry> steps, int press) {
     var story =
         new InStory(
             scene.subList(press, scene.size()),
             questionAfter(scene.subList(0, press + 1)),
-            SceneRoom.of(scene),
+            SceneRoom.of(scene, steps.stream().map(Story.Entry::command).toList()),
             /* isImprovised= */ false,
             /* isAdapted= */ false,
             scene.stream().anyMatch(Press::hasWords),

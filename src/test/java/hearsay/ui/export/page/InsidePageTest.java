@@ -122,6 +122,7 @@ class InsidePageTest {
     var story = "rule versioned; nodes 3; manual off\nshow inside\njoin\ncrash n2\nsay: Later.";
     browser.open(browser.export(story), "");
     assertThat(browser.texts(".part")).hasSize(3);
+    assertThat(browser.value("scene.panelTexts.join()")).doesNotContain("PULL");
 
     browser.press("PageDown");
     assertThat(browser.texts(".part")).hasSize(4);

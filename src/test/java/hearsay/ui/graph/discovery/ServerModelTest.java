@@ -17,16 +17,14 @@ class ServerModelTest {
     assertThat(server.address()).isEqualTo("127.0.0.1:8000");
     assertThat(server.registered()).containsExactlyInAnyOrder("n1", "n2");
     assertThat(server.registeredText()).isEqualTo(GRAPH.text("server.registered", "2"));
-    assertThat(server.clickHint()).isEqualTo(GRAPH.text("server.running.click"));
   }
 
   @Test
-  void stoppedServerKnowsNobodyAndAClickStartsIt() {
+  void stoppedServerKnowsNobody() {
     var server = server(GraphWorld.mesh(2).discovery(true).register("n1", "n2").stopDiscovery());
 
     assertThat(server.isStopped()).isTrue();
     assertThat(server.registeredText()).isEqualTo(GRAPH.text("server.registered", "0"));
-    assertThat(server.clickHint()).startsWith(GRAPH.text("server.stopped.click"));
     assertThat(server.accessibleText()).contains(GRAPH.text("server.stopped"));
   }
 
@@ -48,7 +46,6 @@ class ServerModelTest {
     var server = server(GraphWorld.mesh(1).discovery(false).register("n1"));
 
     assertThat(server.state()).isEqualTo(ServerModel.State.EXTERNAL);
-    assertThat(server.clickHint()).isEqualTo(GRAPH.text("server.external.click"));
   }
 
   @Test
