@@ -23,7 +23,10 @@ public record Band(Box bytes, Box server, Box rest) {
   /// stage's width. So the panel gives way when a question takes room, and the cards stay still.
   private static final double CARDS_OF_WIDTH = 0.26;
 
-  private static final double SUBJECT_OF_WIDTH = 0.23;
+  private static final double SUBJECT_OF_WIDTH = 0.32;
+
+  /// The least height that it leaves for the cards, in em.
+  private static final double CARDS_HEIGHT = 18;
 
   /// Puts the subject's panels side by side or, on an upright stage, one above the other.
   ///
@@ -40,7 +43,10 @@ public record Band(Box bytes, Box server, Box rest) {
     boolean isStacked = hasBytes && hasServer && stage.width() < stage.height();
     double share = isStacked ? 0.6 * MAX_HEIGHT_SHARE : MAX_HEIGHT_SHARE;
     double usual = Math.min(HEIGHT * em, share * stage.height());
-    double height = Math.floor(subject == InsideSubject.ALL ? usual : enlarged(usual, stage, gap));
+    double cards = Math.rint(Math.max(CARDS_OF_WIDTH * stage.width(), CARDS_HEIGHT * em));
+    double spare = Math.min(stage.height() - gap - cards, SUBJECT_OF_WIDTH * stage.width());
+    double height =
+        Math.floor(subject == InsideSubject.ALL ? usual : Math.max(SUBJECT_SCALE * usual, spare));
     var row = new Box(stage.x() + gap, stage.y() + gap, stage.width() - 2 * gap, height);
     var last = isStacked ? row.moved(0, height + gap) : row;
     var rest = new Box(stage.x(), last.bottom(), stage.width(), stage.bottom() - last.bottom());
@@ -52,10 +58,5 @@ public record Band(Box bytes, Box server, Box rest) {
         new Box(row.x(), row.y(), row.width() - serverWidth - gap, height),
         new Box(row.right() - serverWidth, row.y(), serverWidth, height),
         rest);
-  }
-
-  private static double enlarged(double usual, Box stage, double gap) {
-    double spare = stage.height() - gap - Math.rint(CARDS_OF_WIDTH * stage.width());
-    return Math.max(SUBJECT_SCALE * usual, Math.min(spare, SUBJECT_OF_WIDTH * stage.width()));
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.model.presentation.InsideSubject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BandTest {
   private static final Box STAGE = new Box(0, 0, 1366, 640);
@@ -33,11 +35,12 @@ class BandTest {
         .isEqualTo(STAGE);
   }
 
-  @Test
-  void theSubjectGivesWayToAQuestionSoThatTheCardsStayStill() {
-    var belowChoices = new Box(0, 110, 1366, 530);
+  @ParameterizedTest
+  @ValueSource(ints = {1024, 1366})
+  void theSubjectGivesWayToAQuestionSoThatTheCardsStayStill(int width) {
+    var belowChoices = new Box(0, 100, width, 540);
 
     assertThat(band(belowChoices, InsideSubject.BYTES).rest())
-        .isEqualTo(band(STAGE, InsideSubject.BYTES).rest());
+        .isEqualTo(band(new Box(0, 0, width, 640), InsideSubject.BYTES).rest());
   }
 }
