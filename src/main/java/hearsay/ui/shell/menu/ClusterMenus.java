@@ -85,6 +85,12 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         "advanced",
         ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
         ActionGroup.dynamic("rule.inject", this::bugs).enabledIf(this::canChooseRule),
+        Action.of("discovery.stop", lab.discovery()::toggleDiscovery)
+            .withText(() ->
+                lab.snapshotProperty().get().isDiscoveryDown()
+                    ? TEXTS.get("discovery.start")
+                    : TEXTS.get("discovery.stop"))
+            .enabledIf(allows(Control.EVERYTHING)),
         Action.of("view.scale", scale::open));
   }
 
