@@ -11,7 +11,7 @@ public record TextSize(double smallest, double preferred, Cards cards) {
 
   /// The font sizes of cards, which may also be larger.
   ///
-  /// @param smallest the size below which cards become discs
+  /// @param smallest the size below which cards become tiny
   /// @param preferred the size for which cards give up their padding
   /// @param isProjector whether cards may take more of the stage
   public record Cards(double smallest, double preferred, boolean isProjector) {
@@ -21,7 +21,7 @@ public record TextSize(double smallest, double preferred, Cards cards) {
     /// The minimum font size of names in a lecture, as a fraction of the minimum for other text.
     private static final double NAME_FRACTION = 0.8;
 
-    /// The minimum font size for the name of a node that is drawn as a disc.
+    /// The minimum font size for the name of a node that is drawn as a tiny card.
     public double smallestName() {
       return smallest < LECTURE.smallest
           ? Math.min(smallest, SMALLEST_READABLE)

@@ -85,7 +85,7 @@ final class BroadcastTreeDisplay {
 
   /// Whether the way of the news is drawn, because the links alone do not show it.
   boolean hasTrail(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
-    return (plan.metrics().size() == CardSize.DOT || drawn.isCrowded())
+    return (plan.metrics().size() == CardSize.TINY || drawn.isCrowded())
         && !isMergeShown
         && !plan.metrics().isOpened()
         && !snapshot.rounds().isOn()

@@ -68,7 +68,7 @@ import org.jspecify.annotations.Nullable;
 /// Layout, links and groups are expensive to compute, so they are recomputed only when they may
 /// have changed. JavaFX thread only.
 public final class GraphView extends Region {
-  /// The CSS pseudo-class that turns discs without a value green after convergence.
+  /// The CSS pseudo-class that turns tiny cards without a value green after convergence.
   private static final PseudoClass AGREED = PseudoClass.getPseudoClass("agreed");
 
   /// The CSS pseudo-class that dims the + and − buttons. The buttons stay enabled, so that a click
@@ -320,9 +320,9 @@ public final class GraphView extends Region {
                 && before.environment().discovery() != next.environment().discovery()))) {
       paintLinks();
     }
-    // Countdowns and highlights on cards expire; discs change only with their node.
+    // Countdowns and highlights on cards expire; tiny cards change only with their node.
     var isCounting =
-        isLater && (plan.metrics().size() != CardSize.DOT || !nodes.popover.node().isEmpty());
+        isLater && (plan.metrics().size() != CardSize.TINY || !nodes.popover.node().isEmpty());
     if (isStale
         || isCounting
         || areCardsDue

@@ -117,11 +117,11 @@ final class MessageLayer {
     effects.add(now.before(), now.fresh());
   }
 
-  /// A message that leaves a mark needs no other effect. Between discs, the arrows of a round show
-  /// each outcome, and effects would cover their heads.
+  /// A message that leaves a mark needs no other effect. Between tiny cards, the arrows of a round
+  /// show each outcome, and effects would cover their heads.
   private List<MessageEffect> effects(ShownMoment now) {
     var snapshot = now.snapshot();
-    if (snapshot.rounds().isOn() && stage.plan().metrics().size() == CardSize.DOT) {
+    if (snapshot.rounds().isOn() && stage.plan().metrics().size() == CardSize.TINY) {
       return List.of();
     }
     var all = effects.visible(snapshot.position(), now.wallNanos(), view.shown());

@@ -23,7 +23,7 @@ record TimerRings(Map<String, Double> left) {
   static TimerRings of(ShownMoment moment, Lag lag, Landings landings, CardPlan plan) {
     var now = moment.snapshot();
     // An opened card shows its timer anyway.
-    if (plan.metrics().size() == CardSize.DOT
+    if (plan.metrics().size() == CardSize.TINY
         || plan.metrics().isOpened()
         || !now.runsAntiEntropy()
         || !landings.moving().isEmpty()) {

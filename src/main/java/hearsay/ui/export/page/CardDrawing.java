@@ -11,14 +11,14 @@ import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
 import java.util.List;
 
-/// Draws the cards or discs of one size, for a page and its handout. A card starts at the origin.
-/// Its name is a picture of its own, so that nodes share the pictures of equal states.
+/// Draws the cards of one size, for a page and its handout. A card starts at the origin. Its name
+/// is a picture of its own, so that nodes share the pictures of equal states.
 final class CardDrawing {
   private static final Texts NODE = Texts.of(CardModel.class, "node");
   private static final Texts STATE = Texts.of(CardContent.class, "state");
 
-  /// The least diameter of a disc that has room for a name. `cards.js` has it too.
-  private static final double NAMED_DISC = 36;
+  /// The least width of a tiny card that has room for a name. `cards.js` has it too.
+  private static final double NAMED_TINY = 36;
 
   /// The largest font size of the remarks above and below a card. `cards.js` has it too.
   private static final double LARGEST_REMARK = 22;
@@ -36,7 +36,7 @@ final class CardDrawing {
   /// The height of what stands above the buffer and the opened part.
   private final double height;
 
-  private final boolean isDisc;
+  private final boolean isTiny;
   private final boolean isFull;
   private final double pad;
   private final double header;
@@ -54,11 +54,11 @@ final class CardDrawing {
     em = metrics.em();
     width = metrics.width();
     height = metrics.faceHeight() - (shape.hasBuffer ? metrics.bufferHeight() : 0);
-    isDisc = metrics.size() == CardSize.DOT;
+    isTiny = metrics.size() == CardSize.TINY;
     isFull = metrics.size() == CardSize.FULL;
     pad = (isFull ? 0.4 : 0.25) * em;
     header = Math.min(1.5 * em, height - 2 * pad);
-    nameRoom = isDisc ? 0.9 * width : Math.max(0.55 * width, isFull ? width - 4 * em : 0);
+    nameRoom = isTiny ? 0.9 * width : Math.max(0.55 * width, isFull ? width - 4 * em : 0);
     double widest = names.stream().mapToDouble(Markup::ems).max().orElse(0);
     chip = Math.min(nameRoom, widest * em) + 0.6 * em;
   }
@@ -66,7 +66,7 @@ final class CardDrawing {
   List<String> name(String title, int colour) {
     var svg = new Markup(shape.smallest);
     var name = distinct(title, svg);
-    if (!isDisc) {
+    if (!isTiny) {
       double size = svg.size(name, em, nameRoom);
       var box = new Box(pad, pad, size * Markup.ems(name) + 0.6 * em, header);
       svg.group(
@@ -76,7 +76,7 @@ final class CardDrawing {
             it.rectangle("", box, 0.3 * em);
             it.write(name, "name chip", box.center().x(), box.center().y(), size, nameRoom);
           });
-    } else if (width >= NAMED_DISC) {
+    } else if (width >= NAMED_TINY) {
       svg.write(name, "name", width / 2, 0.3 * width, 0.32 * width, nameRoom);
     }
     return svg.elements();
@@ -106,10 +106,10 @@ final class CardDrawing {
   private CardSlots draw(Markup svg, CardState state) {
     var slots = new CardSlots(new Box(0, 0, width, shape.metrics.faceHeight()));
     double radius =
-        !isDisc ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : shape.metrics.corner();
+        !isTiny ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : shape.metrics.corner();
     svg.rectangle("card", new Box(0, 0, width, shape.metrics.memoryHeight()), radius);
-    if (isDisc) {
-      drawDisc(svg, state);
+    if (isTiny) {
+      drawTiny(svg, state);
     } else {
       slots.setFloor(shape.metrics.height() + (below(state).isEmpty() ? 0 : 1.5 * remarkSize()));
       slots.setCeiling(above(state).isEmpty() ? 0 : -1.2 * remarkSize());
@@ -122,8 +122,8 @@ final class CardDrawing {
     return slots;
   }
 
-  private void drawDisc(Markup svg, CardState state) {
-    boolean isNamed = width >= NAMED_DISC;
+  private void drawTiny(Markup svg, CardState state) {
+    boolean isNamed = width >= NAMED_TINY;
     double room = 0.9 * width;
     if (svg.fits(state.value(), room) && shape.smallest <= 0.75 * width) {
       double y = (isNamed ? 0.68 : 0.5) * width;
@@ -267,7 +267,7 @@ final class CardDrawing {
     svg.write(text, style, width / 2, y, svg.size(text, size, 1.1 * width), 1.6 * width);
   }
 
-  /// The vector and the buffer fill the bottom of a card. A disc has only a count above it.
+  /// The vector and the buffer fill the bottom of a card. A tiny card has only a count above it.
   private void drawBuffer(Markup svg, CardContent content) {
     double inset = 0.3 * em;
     double room = Math.max(5 * em, width - 2 * inset);

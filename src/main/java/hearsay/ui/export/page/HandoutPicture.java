@@ -189,10 +189,10 @@ final class HandoutPicture {
   }
 
   private void addSigns(Set<String> signs, JsonNode layout, long millis) {
-    boolean areDiscs = plan(layout, millis).path("card").asString().equals("dot");
+    boolean areTiny = plan(layout, millis).path("card").asString().equals("tiny");
     cards(millis)
         .flatMap(it -> Stream.of(it.path("style").asString().split(" ")))
-        .filter(it -> areDiscs || !(it.equals("spreading") || it.equals("stopped")))
+        .filter(it -> areTiny || !(it.equals("spreading") || it.equals("stopped")))
         .forEach(signs::add);
     Track.at(layout.path("links"), millis).path("faults").forEach(it -> signs.add(it.asString()));
     marks(layout, millis).path("signs").forEach(it -> signs.add(it.asString()));

@@ -174,7 +174,7 @@ final class PageCards {
     var metrics = plan.metrics();
     return new CardDrawing.Shape(
         metrics,
-        form == CardForm.BUFFER && metrics.size() != CardSize.DOT,
+        form == CardForm.BUFFER && metrics.size() != CardSize.TINY,
         area.width() <= WIDEST_PHONE ? SMALLEST_ON_PHONE : SMALLEST_ON_SLIDE);
   }
 

@@ -289,7 +289,7 @@ final class PageGraph {
             PagePictures.PALETTE,
             SidesPicture.of(moment.sides(), plan, frame, moment.lag()),
             isPhone(area) ? PHONE_TEXT.smallest() : 0);
-    double least = isPhone(area) && plan.metrics().size() != CardSize.DOT ? PHONE_LINK_EM : 0;
+    double least = isPhone(area) && plan.metrics().size() != CardSize.TINY ? PHONE_LINK_EM : 0;
     var painter =
         new LinkPainter(PagePictures.PALETTE, Math.max(least, GraphPainter.linkEm(plan.metrics())));
     int picture =

@@ -55,7 +55,7 @@ public final class CardGestures {
     this.cardMenu = cardMenu;
     this.card = card;
     this.dragArea = dragArea;
-    // Filters, because a drag may start on a disc, which is a button.
+    // Filters, because a drag may start on a tiny card, which is a button.
     card.addEventFilter(MouseEvent.MOUSE_PRESSED, this::press);
     card.addEventFilter(MouseEvent.MOUSE_DRAGGED, this::drag);
     card.addEventFilter(MouseEvent.MOUSE_RELEASED, this::release);
@@ -101,7 +101,7 @@ public final class CardGestures {
   private void release(MouseEvent event) {
     var button = button(event);
     if (isDragging && button != null) {
-      // A drag must not open the disc's popover.
+      // A drag must not open the tiny card's popover.
       button.disarm();
     } else if (pressPoint != null && !isDragging) {
       click(event, button);
@@ -174,8 +174,8 @@ public final class CardGestures {
   private void openMenu(double screenX, double screenY) {
     hideMenu();
     var opened = cardMenu.of(card.name());
-    if (card.getStyleClass().contains("dot")) {
-      // The menu would otherwise inherit the disc's font size.
+    if (card.getStyleClass().contains("tiny")) {
+      // The menu would otherwise inherit the tiny card's font size.
       opened.setStyle(Styles.fontSize(TextSize.of(appearance).preferred()));
     }
     opened.show(card, screenX, screenY);

@@ -40,7 +40,7 @@ public final class CardPane extends Pane {
 
   private static final PseudoClass DIFFERS = PseudoClass.getPseudoClass("differs");
 
-  /// An interactive card replaces a painted disc when the mouse comes within this many pixels.
+  /// An interactive card replaces a painted card when the mouse comes within this many pixels.
   private static final double REACH = 12;
 
   private final NodeCard.Factory factory;
@@ -63,11 +63,11 @@ public final class CardPane extends Pane {
   /// menu may be open.
   private String pinned = "";
 
-  private record PaintedCards(List<PaintedCard> discs, Palette palette, boolean isAgreed) {
+  private record PaintedCards(List<PaintedCard> all, Palette palette, boolean isAgreed) {
     static final PaintedCards NONE = new PaintedCards(List.of(), Palette.of(false), false);
   }
 
-  /// Creates a pane that paints node discs on `pixels`, the layer directly behind the pane.
+  /// Creates a pane that paints cards on `pixels`, the layer directly behind the pane.
   public CardPane(
       NodeCard.Factory factory,
       OperationCommands operations,
@@ -88,7 +88,7 @@ public final class CardPane extends Pane {
     differing.subscribe((_, _) -> markDiffering());
   }
 
-  /// Tracks the mouse over `graph`, to replace nearby painted discs with interactive cards.
+  /// Tracks the mouse over `graph`, to replace nearby painted cards with interactive cards.
   public void trackMouse(Node graph) {
     graph.addEventFilter(MouseEvent.MOUSE_MOVED, this::mouseMoved);
     graph.addEventFilter(MouseEvent.MOUSE_RELEASED, this::mouseMoved);
@@ -102,16 +102,16 @@ public final class CardPane extends Pane {
 
   private void mouseMoved(MouseEvent event) {
     mouse = new Point(event.getX(), event.getY());
-    if (painted.discs().stream().anyMatch(disc -> isInReach(disc.box()))) {
+    if (painted.all().stream().anyMatch(it -> isInReach(it.box()))) {
       showImmediately();
     }
   }
 
-  /// Focuses the painted disc that was pressed, so that a tap does not hit a link behind the disc.
+  /// Focuses the painted card that was pressed, so that a tap does not hit a link behind it.
   private void pressed(MouseEvent event) {
     var at = new Point(event.getX(), event.getY());
     if (event.getSource().equals(event.getTarget())) {
-      var hit = painted.discs().stream().filter(disc -> disc.box().contains(at)).findAny();
+      var hit = painted.all().stream().filter(it -> it.box().contains(at)).findAny();
       hit.map(PaintedCard::name).ifPresent(this::focus);
       hit.ifPresent(any -> event.consume());
     }
@@ -162,7 +162,7 @@ public final class CardPane extends Pane {
 
   public void fade(double opacity) {
     setOpacity(opacity);
-    pixels.setOpacity(painted.discs().isEmpty() ? 1 : opacity);
+    pixels.setOpacity(painted.all().isEmpty() ? 1 : opacity);
   }
 
   /// Focuses a node's card, if it is in view.
@@ -188,15 +188,15 @@ public final class CardPane extends Pane {
         plan.boxes().entrySet().stream().filter(card -> card.getValue().overlaps(view)).toList();
     var isLarge = inView.size() > MAX_CARDS && !Platform.isAccessibilityActive();
     var seen = new ArrayList<NodeCard>();
-    var discs = new ArrayList<PaintedCard>();
+    var all = new ArrayList<PaintedCard>();
     for (var placed : inView) {
       var name = placed.getKey();
       var box = placed.getValue();
       var shown = models.get(name);
       // The first node is always a control, so that Tab can enter the graph.
-      if (isLarge && shown != null && !seen.isEmpty() && canBeDisc(shown, box)) {
+      if (isLarge && shown != null && !seen.isEmpty() && canBePainted(shown, box)) {
         cards.remove(name);
-        discs.add(PaintedCard.of(shown, plan.metrics(), box));
+        all.add(PaintedCard.of(shown, plan.metrics(), box));
       } else {
         seen.add(cards.computeIfAbsent(name, this::card));
       }
@@ -210,10 +210,10 @@ public final class CardPane extends Pane {
         card.place(box);
       }
     }
-    paint(discs);
+    paint(all);
   }
 
-  private boolean canBeDisc(CardModel shown, Box box) {
+  private boolean canBePainted(CardModel shown, Box box) {
     var card = cards.get(shown.name());
     return PaintedCard.canRepresent(shown, plan.metrics(shown.name()))
         && (shown.armed() == null || operations.armed().size() > MAX_CARDS)
@@ -243,18 +243,18 @@ public final class CardPane extends Pane {
     }
   }
 
-  private void paint(List<PaintedCard> discs) {
+  private void paint(List<PaintedCard> all) {
     var palette = Palette.of(appearance.darkProperty().get());
-    var next = new PaintedCards(discs, palette, isAgreed);
-    if (discs.isEmpty()) {
+    var next = new PaintedCards(all, palette, isAgreed);
+    if (all.isEmpty()) {
       pixels.dropCover();
     } else if (!next.equals(painted)) {
       var current = models;
       pixels.drawCover(surface ->
-          discs.forEach(disc ->
+          all.forEach(it ->
               surface.named(
-                  () -> Objects.requireNonNull(current.get(disc.name())).accessibleText(),
-                  () -> disc.paint(surface, palette, next.isAgreed()))));
+                  () -> Objects.requireNonNull(current.get(it.name())).accessibleText(),
+                  () -> it.paint(surface, palette, next.isAgreed()))));
     }
     painted = next;
   }
@@ -274,7 +274,7 @@ public final class CardPane extends Pane {
 
   private void markDiffering() {
     cards.forEach((name, card) -> card.pseudoClassStateChanged(DIFFERS, differs(name)));
-    if (!painted.discs().isEmpty()) {
+    if (!painted.all().isEmpty()) {
       show();
     }
   }

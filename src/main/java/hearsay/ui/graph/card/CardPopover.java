@@ -12,8 +12,8 @@ import java.util.Map;
 import javafx.scene.layout.Pane;
 import org.jspecify.annotations.Nullable;
 
-/// The full card that opens when a node's disc is clicked. The popover closes on Escape, on a click
-/// elsewhere, or when the selection is cleared.
+/// The full card that opens when a node's tiny card is clicked. The popover closes on Escape, on a
+/// click elsewhere, or when the selection is cleared.
 public final class CardPopover extends Pane {
   private final NodeCard.Factory factory;
   private @Nullable NodeCard card;
@@ -62,14 +62,14 @@ public final class CardPopover extends Pane {
         : new Box(card.getLayoutX(), card.getLayoutY(), card.getWidth(), card.getHeight());
   }
 
-  /// Updates the popover, or closes it if its node is no longer drawn as a disc.
+  /// Updates the popover, or closes it if its node is no longer drawn as a tiny card.
   public void show(Map<String, CardModel> models, CardPlan plan, double em) {
     var shown = models.get(node());
-    var disc = plan.boxes().get(node());
+    var tiny = plan.boxes().get(node());
     if (card == null
         || shown == null
-        || disc == null
-        || plan.metrics(node()).size() != CardSize.DOT) {
+        || tiny == null
+        || plan.metrics(node()).size() != CardSize.TINY) {
       close();
       return;
     }
@@ -79,9 +79,9 @@ public final class CardPopover extends Pane {
             : CardMetrics.full(em);
     var metrics = shown.content().cart() == null ? counter : CardMetrics.cart(em, CardFit.ROOMY);
     card.show(shown, metrics);
-    var isLeft = disc.right() + 10 + metrics.width() > getWidth() - 8;
-    var x = isLeft ? disc.x() - 10 - metrics.width() : disc.right() + 10;
-    var y = disc.center().y() - metrics.height() / 2;
+    var isLeft = tiny.right() + 10 + metrics.width() > getWidth() - 8;
+    var x = isLeft ? tiny.x() - 10 - metrics.width() : tiny.right() + 10;
+    var y = tiny.center().y() - metrics.height() / 2;
     var box = new Box(x, y, metrics.width(), metrics.height());
     var placed = box.clampedTo(getWidth(), getHeight(), 8);
     card.resizeRelocate(placed.x(), placed.y(), placed.width(), placed.height());

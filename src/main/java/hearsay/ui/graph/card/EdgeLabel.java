@@ -29,7 +29,7 @@ final class EdgeLabel extends Label {
     setText(text);
     if (!text.isEmpty()) {
       var em = card.em();
-      setMaxWidth(card.size() == CardSize.DOT ? Double.MAX_VALUE : card.width() + OVERHANG * em);
+      setMaxWidth(card.size() == CardSize.TINY ? Double.MAX_VALUE : card.width() + OVERHANG * em);
       var fitting = getMaxWidth() / (FittedText.ems(text, true) + PADDING);
       setStyle(Styles.fontSize(Math.clamp(Math.floor(fitting), MIN_FONT * em, font * em)));
     }

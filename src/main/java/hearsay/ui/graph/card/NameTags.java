@@ -50,7 +50,8 @@ public final class NameTags extends Pane {
 
   @SuppressWarnings("ReferenceEquality") // a cheap check for an unchanged layout
   public void show(CardPlan next) {
-    var isNameless = next.metrics().size() == CardSize.DOT && next.metrics().fit() != CardFit.ROOMY;
+    var isNameless =
+        next.metrics().size() == CardSize.TINY && next.metrics().fit() != CardFit.ROOMY;
     var named = isNameless ? named(next) : List.<String>of();
     if (next == plan && named.equals(shown)) {
       return;
@@ -78,9 +79,9 @@ public final class NameTags extends Pane {
   }
 
   private void tag(String node, List<Box> taken) {
-    var disc = plan.box(node);
+    var tiny = plan.box(node);
     var area = new Box(0, 0, getWidth(), getHeight());
-    if (!area.contains(disc.center())) {
+    if (!area.contains(tiny.center())) {
       return;
     }
     var now = snapshots.getValue();
@@ -90,9 +91,9 @@ public final class NameTags extends Pane {
     getChildren().add(label);
     label.applyCss();
     label.autosize();
-    var at = disc.center();
-    var aside = (disc.width() + label.getWidth()) / 2 + 1;
-    var up = (disc.height() + label.getHeight()) / 2 + 1;
+    var at = tiny.center();
+    var aside = (tiny.width() + label.getWidth()) / 2 + 1;
+    var up = (tiny.height() + label.getHeight()) / 2 + 1;
     Stream.of(
             new Point(at.x(), at.y() - up),
             new Point(at.x(), at.y() + up),

@@ -83,7 +83,7 @@ public final class NodeCard extends Region {
 
   /// Creates cards with their mouse and keyboard handlers attached.
   public interface Factory {
-    /// Creates a card. `open` runs when the user clicks the card while it is drawn as a disc.
+    /// Creates a card. `open` runs when the user clicks the card while it is tiny.
     NodeCard create(String name, Runnable open, Supplier<Box> dragArea);
   }
 
@@ -123,7 +123,7 @@ public final class NodeCard extends Region {
 
   void show(CardModel model, CardMetrics size) {
     pseudoClassStateChanged(RESTART_LOCKED, model.isDown() && nodes.isLocked(Control.CRASH));
-    var closed = size.size() == CardSize.DOT ? model.withoutRounds() : model;
+    var closed = size.size() == CardSize.TINY ? model.withoutRounds() : model;
     var next = size.isOpened() ? model.opened() : closed;
     var language = Language.current();
     var isSameLanguage = language.equals(locale);
@@ -240,7 +240,7 @@ public final class NodeCard extends Region {
   private CardFace faceOf(CardMetrics size, CardModel model) {
     if (name.equals(CollapsedNodes.NAME)) {
       return new CollapsedFace();
-    } else if (model.isDown() && size.size() != CardSize.DOT) {
+    } else if (model.isDown() && size.size() != CardSize.TINY) {
       return new EmptiedFace(nodes, name, model.title(), size);
     }
     var title = model.title();
@@ -254,7 +254,7 @@ public final class NodeCard extends Region {
           isCart
               ? new CartFace(operations, name, title, size.isOpened())
               : new SmallFace(operations, name, title);
-      case DOT -> new TinyFace(operations, name, open);
+      case TINY -> new TinyFace(operations, name, open);
     };
   }
 
@@ -276,7 +276,7 @@ public final class NodeCard extends Region {
 
   private void showBuffer(CardModel next, CardMetrics size, boolean isSameLook) {
     var content = next.content();
-    if (size.size() == CardSize.DOT || !content.has(Kind.DELIVERED)) {
+    if (size.size() == CardSize.TINY || !content.has(Kind.DELIVERED)) {
       getChildren().remove(buffer);
       buffer = null;
     } else if (buffer == null || shown == null || !isSameLook || !content.equals(shown.content())) {
@@ -292,7 +292,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "tight", size.fit() == CardFit.TIGHT);
     Styles.toggle(this, "dense", size.fit() == CardFit.DENSE);
     Styles.toggle(this, "small", size.size() == CardSize.SMALL);
-    Styles.toggle(this, "dot", size.size() == CardSize.DOT);
+    Styles.toggle(this, "tiny", size.size() == CardSize.TINY);
     pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
     pseudoClassStateChanged(WRONG, !next.content().correction().isEmpty());
     pseudoClassStateChanged(BEHIND, next.isBehind());
@@ -306,7 +306,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "foreign", next.isExternal());
     Styles.toggle(this, "gone", next.isGone());
     Styles.toggle(this, "paused", next.isPaused());
-    setFocusTraversable((next.isExternal() || next.isReadOnly()) && size.size() != CardSize.DOT);
+    setFocusTraversable((next.isExternal() || next.isReadOnly()) && size.size() != CardSize.TINY);
     Styles.toggle(this, "selected", next.isSelected());
     Styles.toggle(this, "armed", next.armed() != null);
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
@@ -315,7 +315,7 @@ public final class NodeCard extends Region {
         switch (size.size()) {
           case FULL -> next.harmText().isEmpty() ? QUIET_FONT : LOUD_FONT;
           case SMALL -> QUIET_FONT;
-          case DOT -> 0.75;
+          case TINY -> 0.75;
         };
     badge.show(next.badgeText(size.size()), badgeFont, size);
     showHighlight(next.highlight(), size);
@@ -324,22 +324,22 @@ public final class NodeCard extends Region {
 
   private void showLine(CardModel next, CardMetrics card) {
     var size = card.size();
-    var isDot = size == CardSize.DOT;
+    var isTiny = size == CardSize.TINY;
     var kind = next.lineKind();
     var hasLine =
         switch (kind) {
           case CHANGE -> false;
           case EVENT, ROUND ->
               size == CardSize.FULL && !(face instanceof CollapsedFace) && !next.isDown();
-          case REFUSAL -> !isDot && !next.isDown();
-          case WAITING, CONFIRMED, WARNING, EARLIER -> !isDot;
+          case REFUSAL -> !isTiny && !next.isDown();
+          case WAITING, CONFIRMED, WARNING, EARLIER -> !isTiny;
         };
     Styles.toggle(line, "request", kind.isRequest());
     Styles.toggle(line, "request-confirmed", kind == CardModel.LineKind.CONFIRMED);
     Styles.toggle(line, "request-warning", kind == CardModel.LineKind.WARNING);
     var font = kind == CardModel.LineKind.WARNING ? LOUD_FONT : kind.isRequest() ? 1 : 0.9;
     var text = hasLine ? next.line() : "";
-    var showsRole = text.isEmpty() && !isDot && !next.gossipText().isEmpty();
+    var showsRole = text.isEmpty() && !isTiny && !next.gossipText().isEmpty();
     Styles.toggle(line, "role", showsRole);
     line.show(
         highlightBadge.isVisible() ? "" : showsRole ? next.gossipText() : text,
@@ -357,7 +357,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "aside", lit.kind() == CardHighlight.Kind.DIMMED);
     Styles.toggle(this, "unheard", lit.kind() == CardHighlight.Kind.NOT_RECEIVED);
     highlight.setVisible(hasReceived || lit.kind() == CardHighlight.Kind.INVOLVED);
-    highlightBadge.show(card.size() == CardSize.DOT ? "" : lit.text(), 1, card);
+    highlightBadge.show(card.size() == CardSize.TINY ? "" : lit.text(), 1, card);
   }
 
   /// Selects the node and focuses its main button, or the card itself if there is no button.

@@ -42,7 +42,7 @@ record PaintedCard(
   /// Whether a painted card can show all of the card's content. The badge for a queued update is
   /// ignored in this check.
   static boolean canRepresent(CardModel card, CardMetrics metrics) {
-    return metrics.size() == CardSize.DOT
+    return metrics.size() == CardSize.TINY
         && metrics.fit() != CardFit.ROOMY
         && card.lifecycle() == NodeSnapshot.Lifecycle.RUNNING
         && card.highlight().kind() == CardHighlight.Kind.NONE

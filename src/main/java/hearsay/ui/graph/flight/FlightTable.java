@@ -92,7 +92,7 @@ public final class FlightTable {
     /// Returns the messages that have ended and leave a mark, oldest first.
     public List<Token> ended(ClusterSnapshot now, Landings landings) {
       if (landings.ended().isEmpty()
-          || plan.metrics().size() == CardSize.DOT
+          || plan.metrics().size() == CardSize.TINY
           || concealed.contains(Concealed.STATE)
           || now.isTraced()) {
         return List.of();
@@ -182,8 +182,8 @@ public final class FlightTable {
         : Trail.colour(landing.held().history(), PnOperations.carried(landing.message()));
   }
 
-  /// Between discs, only the told message has room for a token, in the gap between two islands. On
-  /// *Inside*, it always has one, and so has the message that the user has picked.
+  /// Between tiny cards, only the told message has room for a token, in the gap between two
+  /// islands. On *Inside*, it always has one, and so has the message that the user has picked.
   public static Map<FrameKey, Token> tokens(
       ClusterSnapshot snapshot, Landings landings, View view) {
     var tokens = new HashMap<FrameKey, Token>();
@@ -192,11 +192,11 @@ public final class FlightTable {
     }
     var plan = view.plan();
     var isNamed = view.shown().areNamed();
-    var areDiscs = plan.metrics().size() == CardSize.DOT;
+    var areTiny = plan.metrics().size() == CardSize.TINY;
     var wanted = new ArrayList<Landing>();
-    if (!areDiscs && landings.moving().size() <= MAX_TOKENS) {
+    if (!areTiny && landings.moving().size() <= MAX_TOKENS) {
       wanted.addAll(landings.moving());
-    } else if (isNamed || !areDiscs || (!plan.islands().isEmpty() && !snapshot.rounds().isOn())) {
+    } else if (isNamed || !areTiny || (!plan.islands().isEmpty() && !snapshot.rounds().isOn())) {
       landings.told().filter(it -> it.end() == null).ifPresent(wanted::add);
     }
     Optional.ofNullable(view.shown().selected())

@@ -39,7 +39,7 @@ public final class GraphPainter {
     return switch (metrics.size()) {
       case FULL -> metrics.em();
       case SMALL -> 0.75 * metrics.em();
-      case DOT -> Math.min(14, 0.3 * metrics.width());
+      case TINY -> Math.min(14, 0.3 * metrics.width());
     };
   }
 
@@ -48,7 +48,7 @@ public final class GraphPainter {
     return switch (metrics.size()) {
       case FULL -> metrics.em();
       case SMALL -> 0.7 * metrics.em();
-      case DOT -> 7;
+      case TINY -> 7;
     };
   }
 

@@ -19,7 +19,7 @@ public record MessageEffect(
     long position) {
   /// The outcome of a message, with the duration of its animation.
   public enum Kind {
-    /// A halo around a card whose state changed, or a pulse around a disc.
+    /// A halo around a card whose state changed.
     APPLIED(700),
     /// A ✕ at the point where a message was lost.
     LOST(1_600),

@@ -38,7 +38,7 @@ public final class MessageLabels extends Pane {
       long clusterNanos,
       long realNanos) {
     used = 0;
-    if (plan.metrics().size() != CardSize.DOT) {
+    if (plan.metrics().size() != CardSize.TINY) {
       var occupied = new ArrayList<>(taken);
       occupied.addAll(plan.boxes().values());
 

@@ -35,10 +35,10 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   /// The opacity of an island from which its heading and gaps are drawn.
   private static final double CLEARED = 0.7;
 
-  /// The height from which a tinted card or disc gets its side's letter, in pixels.
+  /// The height from which a tinted card gets its side's letter, in pixels.
   private static final double LETTERED_HEIGHT = 26;
 
-  /// The smallest font of a name above a card or disc, in pixels.
+  /// The smallest font of a name above a card, in pixels.
   private static final double SMALLEST_NAME = 11;
 
   /// The size of a value that leaves the notes their whole line, in the em of an island.
@@ -205,12 +205,12 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   private void paintTint(Surface surface, SidesPicture.Tinted tinted) {
     var card = tinted.card();
     var side = tinted.side();
-    var isDisc = card.width() == card.height();
+    var isTiny = card.width() == card.height();
     var margin = tintMargin(card);
     var halo = card.grown(margin);
     var colour = palette.sideEdge(side);
-    fill(surface, halo, isDisc ? halo.width() / 4 : 2 * margin, colour);
-    if (card.height() >= LETTERED_HEIGHT && (isDisc || tinted.name().isEmpty())) {
+    fill(surface, halo, isTiny ? halo.width() / 4 : 2 * margin, colour);
+    if (card.height() >= LETTERED_HEIGHT && (isTiny || tinted.name().isEmpty())) {
       var radius = Math.clamp(0.24 * card.height(), 0.8 * smallest, 15);
       var inset = -0.45 * radius;
       var at = new Point(card.x() + inset, card.y() + inset);
@@ -228,7 +228,7 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     var least = Math.max(smallest, SMALLEST_NAME);
     var largest = Math.min(0.2 * Math.min(card.width(), card.height()), Island.NAME_TAB / 1.4);
     var size = Math.max(least, largest);
-    // Cards may stand side by side, whereas the names above discs are far apart.
+    // Cards may stand side by side, whereas the names above tiny cards are far apart.
     var room = card.width() == card.height() ? Double.MAX_VALUE : card.width() - least / 2;
     var name = FittedLine.of(tinted.name(), size, room, least);
     var height = 1.4 * name.size();

@@ -76,7 +76,7 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
               .sorted(Comparator.comparingDouble(Box::y))
               .toList();
       for (var box : boxes) {
-        // Discs stand too close for a name on each, so only the topmost one has it.
+        // Tiny cards stand too close for a name on each, so only the topmost one has it.
         var isNamed = box.width() != box.height() || box.equals(boxes.getFirst());
         cards.add(new Tinted(box, side.index(), isNamed ? name : ""));
       }

@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 public record Arrangement(List<Seat> seats, int notes, double top) {
   static final Arrangement USUAL = new Arrangement(List.of(), 0, 0);
 
-  /// Returns the arrangement of the cards in `usual` for a snapshot. Except in a crowd, their
-  /// order depends only on the snapshot, and not on where they stand in `usual`.
+  /// Returns the arrangement of the cards in `usual` for a snapshot. Except in a crowd, their order
+  /// depends only on the snapshot, and not on where they stand in `usual`.
   public static Arrangement of(ClusterSnapshot snapshot, CardPlan usual, double top) {
     var count = snapshot.groups().size();
     if (count < 2

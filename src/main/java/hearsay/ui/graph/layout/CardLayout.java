@@ -133,7 +133,9 @@ public final class CardLayout {
     var leastEm = CardSizes.leastFull(text.cards(), count, form);
     var best = 0;
     var bestScore = 0.0;
-    for (var i = 0; i < sizes.size() && bestScore < 1 && sizes.get(i).size() != CardSize.DOT; i++) {
+    for (var i = 0;
+        i < sizes.size() && bestScore < 1 && sizes.get(i).size() != CardSize.TINY;
+        i++) {
       var plan = place(sizes.get(i)).orElse(null);
       if (plan != null) {
         var isSmall = plan.metrics().size() == CardSize.SMALL;
@@ -163,7 +165,7 @@ public final class CardLayout {
     var best = 0;
     var longest = 0.0;
     for (var i = 0;
-        i < sizes.size() && longest < CUT_ROOM && sizes.get(i).size() != CardSize.DOT;
+        i < sizes.size() && longest < CUT_ROOM && sizes.get(i).size() != CardSize.TINY;
         i++) {
       var size = sizes.get(i);
       if (longest == 0 || (size.em() >= MIN_EM_FOR_CUTS && size.area() >= leastArea)) {
@@ -258,7 +260,7 @@ public final class CardLayout {
     return switch (metrics.size()) {
       case FULL -> (metrics.fit() == CardFit.DENSE ? 1 : 1.6) * metrics.em();
       case SMALL -> 0.7 * metrics.em();
-      case DOT -> Math.max(1.5, metrics.width() * 0.3);
+      case TINY -> Math.max(1.5, metrics.width() * 0.3);
     };
   }
 
@@ -266,10 +268,10 @@ public final class CardLayout {
     return boxes.stream().allMatch(area::contains) && Clearance.areApart(boxes, gap);
   }
 
-  /// Lays out the nodes in a grid, which always fits. Used when even the smallest discs overlap.
+  /// Lays out the nodes in a grid, which always fits. Used when even the smallest cards overlap.
   private CardPlan fallbackGrid() {
     var cell = parts.stream().mapToDouble(CardLayout::gridCell).min().orElseThrow();
-    var metrics = CardMetrics.dot(cell * 0.8, Double.MAX_VALUE);
+    var metrics = CardMetrics.tiny(cell * 0.8, Double.MAX_VALUE);
     return planOf(metrics, part -> Optional.of(grid(part, metrics))).orElseThrow();
   }
 

@@ -8,8 +8,8 @@ import java.util.function.DoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/// The card sizes that a layout tries, best first: full cards, small cards and discs. Font sizes
-/// are in pixels.
+/// The card sizes that a layout tries, best first: full cards, small cards and tiny cards. Font
+/// sizes are in pixels.
 final class CardSizes {
   /// The fraction of the graph area that full cards may cover without hiding the links.
   static final double MAX_FULL_COVERAGE = 0.30;
@@ -23,8 +23,8 @@ final class CardSizes {
   /// The same for many nodes that gossip in rounds, whose arrows must be easy to follow.
   private static final double MAX_CALLER_COVERAGE = 0.2;
 
-  /// The diameter below which discs do not shrink for arrows, in pixels.
-  private static final double LEGIBLE_DISC = 28;
+  /// The width below which tiny cards do not shrink for arrows, in pixels.
+  private static final double LEGIBLE_TINY = 28;
 
   /// The factor by which a few dense cards may exceed the preferred font on a projector.
   private static final double PROJECTOR_GROWTH = 1.1;
@@ -32,15 +32,15 @@ final class CardSizes {
   static final int FEW = 6;
 
   /// Clusters of up to this size have cards as large as the stage allows. They also accept a
-  /// smaller font to keep their + buttons or, on discs, their names, which the narration uses.
+  /// smaller font to keep their + buttons or, on tiny cards, their names, which the narration uses.
   static final int MAX_PRESENTED = 12;
 
   private static final double LARGEST_EM = 64;
   private static final double MIN_LECTURE_EM = 16;
   private static final double SMALLEST_NAME = 12;
-  private static final double SMALLEST_DISC = 5;
+  private static final double SMALLEST_TINY = 5;
 
-  /// The smallest fonts of carts and buffers. They are low because a disc shows neither.
+  /// The smallest fonts of carts and buffers. They are low because a tiny card shows neither.
   private static final double MIN_FULL_EM_OF_FEW = 14;
 
   private static final double MIN_SMALL_EM = 11;
@@ -55,14 +55,14 @@ final class CardSizes {
           case BUFFER -> buffers(text, count);
           case CART -> carts(text, count);
         };
-    return Stream.concat(cards, discs(text, count))
+    return Stream.concat(cards, tiny(text, count))
         .filter(metrics -> form != CardForm.CALLER || leavesRoomForCalls(metrics, count, pixels))
         .filter(metrics -> count * metrics.area() <= maxCoverage(metrics, text, count) * pixels);
   }
 
   private static boolean leavesRoomForCalls(CardMetrics metrics, int count, double pixels) {
     return count <= MAX_PRESENTED
-        || metrics.width() <= LEGIBLE_DISC
+        || metrics.width() <= LEGIBLE_TINY
         || count * metrics.area() <= MAX_CALLER_COVERAGE * pixels;
   }
 
@@ -105,11 +105,11 @@ final class CardSizes {
         steps(text.preferred(), Math.min(least, MIN_SMALL_EM), CardMetrics::smallCart));
   }
 
-  private static Stream<CardMetrics> discs(TextSize.Cards text, int count) {
+  private static Stream<CardMetrics> tiny(TextSize.Cards text, int count) {
     var name =
         count <= MAX_PRESENTED ? Math.min(SMALLEST_NAME, text.smallestName()) : text.smallestName();
-    return DoubleStream.iterate(3.7 * text.preferred(), it -> it >= SMALLEST_DISC, it -> 0.95 * it)
-        .mapToObj(diameter -> CardMetrics.dot(diameter, name));
+    return DoubleStream.iterate(3.7 * text.preferred(), it -> it >= SMALLEST_TINY, it -> 0.95 * it)
+        .mapToObj(side -> CardMetrics.tiny(side, name));
   }
 
   /// The largest font. That of a large cluster is reached only by zooming in.
@@ -147,7 +147,7 @@ final class CardSizes {
               ? MAX_FEW_COVERAGE
               : text.isProjector() ? MAX_PROJECTOR_COVERAGE : MAX_FULL_COVERAGE;
       case SMALL -> metrics.em() > leastFull(text) ? MAX_FULL_COVERAGE : MAX_FEW_COVERAGE;
-      case DOT -> 1;
+      case TINY -> 1;
     };
   }
 }

@@ -91,13 +91,13 @@ public final class ClusterLayout {
     if (count <= CollapsedNodes.MAX_SEPARATE) {
       var apart = cards(snapshot.nodes().keySet());
       var isSame = apart.metrics().size() == own.metrics().size();
-      // A single external node may shrink the local cards, but not to discs.
-      if (isSame || (count == 1 && apart.metrics().size() != CardSize.DOT)) {
+      // A single external node may shrink the local cards, but not to tiny ones.
+      if (isSame || (count == 1 && apart.metrics().size() != CardSize.TINY)) {
         return apart;
       }
     }
     var among = cards(collapsed.cards(snapshot));
-    return among.metrics().size() == own.metrics().size() && among.metrics().size() != CardSize.DOT
+    return among.metrics().size() == own.metrics().size() && among.metrics().size() != CardSize.TINY
         ? new CardPlan(among.metrics(), among.boxes(), collapsed, among.metrics(), List.of())
         : withCollapsedCard(own, collapsed);
   }

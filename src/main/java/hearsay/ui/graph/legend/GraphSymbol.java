@@ -52,7 +52,7 @@ public enum GraphSymbol {
   CHANGED,
   RESTARTED,
   UNCONFIRMED,
-  DISCS,
+  TINY,
   DELIVERED,
   BUFFERED,
   OPERATION,
@@ -95,7 +95,7 @@ public enum GraphSymbol {
                       CHANGED,
                       RESTARTED,
                       UNCONFIRMED,
-                      DISCS,
+                      TINY,
                       DELTA,
                       REPAIR,
                       BAR,
@@ -103,7 +103,7 @@ public enum GraphSymbol {
                       REQUEST,
                       REPLY,
                       TREE);
-          case VERSIONED -> Set.of(DISCS, PAIR, COMPARED);
+          case VERSIONED -> Set.of(TINY, PAIR, COMPARED);
           case CART ->
               rule.isCustom()
                   ? Set.of(ITEM, PRINTED, LETTER, WRONG, CART)
@@ -151,7 +151,7 @@ public enum GraphSymbol {
             BUFFERED,
             COMPARED,
             SIDES,
-            DISCS)
+            TINY)
         .contains(this)) {
       Map<Link, Box> marks =
           this == CUT ? Map.of(LINK, Box.around(segment.at(0.5), 1.4 * em, 1.4 * em)) : Map.of();
@@ -179,7 +179,7 @@ public enum GraphSymbol {
       }
       case WRONG ->
           surface.box(middle.x(), middle.y(), 1.4 * em, 0.8 * em, 0.4 * em, 2, palette.cut());
-      case DISCS -> {
+      case TINY -> {
         surface.box(middle.x(), middle.y(), 0.85 * em, 0.85 * em, 0.35 * em, 1.5, palette.link());
         surface.box(
             middle.x() - 0.3 * em,

@@ -49,7 +49,7 @@ public final class CallPainter {
     this.arrows = List.copyOf(arrows);
     this.marked = Set.copyOf(marked);
     var metrics = plan.metrics();
-    var width = metrics.size() == CardSize.DOT ? metrics.width() / 11 : metrics.em() / 3.5;
+    var width = metrics.size() == CardSize.TINY ? metrics.width() / 11 : metrics.em() / 3.5;
     bold = Math.clamp(arrows.size() > MAX_BOLD ? 0.6 * width : width, 1, 8);
     plainOpacity = Math.clamp(Math.sqrt(OPACITY_BUDGET / Math.max(1, arrows.size())), 0.12, 1);
   }
@@ -71,7 +71,7 @@ public final class CallPainter {
 
   /// Returns where a line that leaves a card comes out from under the labels on its edges.
   private double pastLabels(Route line, Box card) {
-    if (plan.metrics().size() == CardSize.DOT) {
+    if (plan.metrics().size() == CardSize.TINY) {
       return 0;
     }
     var labels = plan.labelColumn(card);

@@ -25,8 +25,9 @@ final class CutMarks {
   /// The larger sizes that a mark takes where it has room, as multiples of that diameter.
   private static final List<Double> ENLARGEMENTS = List.of(1.9, 1.6, 1.3);
 
-  /// The diameter of a mark as a fraction of a disc's, and the least that shows a cross, in pixels.
-  private static final double DISC_FRACTION = 0.5;
+  /// The diameter of a mark as a fraction of a tiny card's, and the least that shows a cross, in
+  /// pixels.
+  private static final double TINY_FRACTION = 0.5;
 
   private static final double TINY_DIAMETER = 10;
 
@@ -82,8 +83,8 @@ final class CutMarks {
   }
 
   private static double diameter(CardMetrics metrics) {
-    return metrics.size() == CardSize.DOT
-        ? Math.min(MIN_DIAMETER, DISC_FRACTION * metrics.width())
+    return metrics.size() == CardSize.TINY
+        ? Math.min(MIN_DIAMETER, TINY_FRACTION * metrics.width())
         : Math.max(MIN_DIAMETER, DIAMETER_EMS * metrics.em());
   }
 

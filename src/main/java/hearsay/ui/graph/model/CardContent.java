@@ -84,7 +84,7 @@ public record CardContent(
     return rows(Kind.PRINTED).stream().map(Row::brief).findFirst().orElse("");
   }
 
-  /// The badge of a disc, which has no room for the buffer; empty if nothing is buffered.
+  /// The badge of a tiny card, which has no room for the buffer; empty if nothing is buffered.
   public String bufferedText() {
     return buffered == 0 ? "" : STATE.get("buffer.count", buffered);
   }

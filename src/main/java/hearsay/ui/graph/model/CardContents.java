@@ -118,7 +118,8 @@ public final class CardContents {
     return marks.isStateHidden() || (rule.sendsStates() && !isIdle);
   }
 
-  /// Returns "lacks 2 updates", or an empty string unless the node is behind. A disc has no number.
+  /// Returns "lacks 2 updates", or an empty string unless the node is behind. A tiny card has no
+  /// number.
   public String behindText(NodeSnapshot node) {
     var lag = marks.lag().onSideOf(node.name());
     if (!lag.isBehind(node.name())) {

@@ -5,16 +5,16 @@ import java.util.Comparator;
 /// The dimensions shared by the cards of one layout, in pixels.
 ///
 /// @param em the font size, from which all other dimensions are derived
-/// @param fit the padding; only a roomy disc shows its name
+/// @param fit the padding; only a roomy tiny card shows its name
 /// @param isOpened whether the bottom [#openedHeight] of the card shows its peers, timer and log
 public record CardMetrics(
     CardSize size, double em, CardFit fit, double width, double height, boolean isOpened) {
-  /// Orders full cards before small cards before discs, then by descending area.
+  /// Orders full cards before small cards before tiny cards, then by descending area.
   public static final Comparator<CardMetrics> LARGEST =
       Comparator.comparing(CardMetrics::size)
           .thenComparing(CardMetrics::area, Comparator.reverseOrder());
 
-  /// The font size of the node name on a disc, as a fraction of the disc's diameter.
+  /// The font size of the node name on a tiny card, as a fraction of its width.
   private static final double NAME_FRACTION = 0.28;
 
   /// The smallest legible font size for a counter value, in pixels.
@@ -63,15 +63,13 @@ public record CardMetrics(
     return new CardMetrics(CardSize.SMALL, em, CardFit.TIGHT, 11 * em, 2.1 * em);
   }
 
-  /// The metrics of a disc. The name is omitted if its font would be smaller than `smallestText`.
-  public static CardMetrics dot(double diameter, double smallestText) {
-    var isTight = NAME_FRACTION * diameter < smallestText;
-    var em =
-        isTight
-            ? Math.max(0.42 * diameter, Math.min(SMALLEST_VALUE, 0.5 * diameter))
-            : 0.36 * diameter;
+  /// The metrics of a tiny card. The name is omitted if its font would be smaller than
+  /// `smallestText`.
+  public static CardMetrics tiny(double side, double smallestText) {
+    var isTight = NAME_FRACTION * side < smallestText;
+    var em = isTight ? Math.max(0.42 * side, Math.min(SMALLEST_VALUE, 0.5 * side)) : 0.36 * side;
     var fit = isTight ? CardFit.TIGHT : CardFit.ROOMY;
-    return new CardMetrics(CardSize.DOT, em, fit, diameter, diameter);
+    return new CardMetrics(CardSize.TINY, em, fit, side, side);
   }
 
   /// Returns a card that is taller by the vector and the buffer of an operation-based counter.
@@ -129,7 +127,7 @@ public record CardMetrics(
 
   /// The radius of the card's corners. `cards.css` has it too.
   public double corner() {
-    return (size == CardSize.DOT ? 0.55 : 0.9) * em;
+    return (size == CardSize.TINY ? 0.55 : 0.9) * em;
   }
 
   public double area() {

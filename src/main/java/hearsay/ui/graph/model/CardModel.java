@@ -223,7 +223,7 @@ public record CardModel(
     return !behindText.isEmpty();
   }
 
-  /// Whether the node is up to date and shows its role, whose colour then fills its disc.
+  /// Whether the node is up to date and shows its role, whose colour then fills its tiny card.
   public boolean hasRoleColour() {
     return role != GossipRole.NONE && !isBehind();
   }
@@ -249,7 +249,7 @@ public record CardModel(
 
   /// The most urgent notice for the top edge of a card of this size; empty if there is none.
   public String badgeText(CardSize size) {
-    if (size == CardSize.DOT) {
+    if (size == CardSize.TINY) {
       return armed == null ? content.bufferedText() : CartNames.operation(armed);
     }
     var urgent = armed == null ? harmText() : armedText();
@@ -260,7 +260,7 @@ public record CardModel(
     return hasUnconfirmed() ? unconfirmedText() : behindText;
   }
 
-  /// The value as a disc shows it.
+  /// The value as a tiny card shows it.
   public String shortValue() {
     var cart = content.cart();
     return cart == null || isDown() ? value : cart.initials();

@@ -129,7 +129,7 @@ public record CardPlan(
   public List<Box> requestLabels() {
     var height = REQUEST_LABEL_EM * metrics.em();
     return boxes.values().stream()
-        .filter(_ -> metrics.size() != CardSize.DOT)
+        .filter(_ -> metrics.size() != CardSize.TINY)
         .map(card ->
             new Box(card.x() - card.width() / 8, card.bottom(), 1.25 * card.width(), height))
         .toList();

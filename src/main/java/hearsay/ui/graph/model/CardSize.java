@@ -5,6 +5,6 @@ public enum CardSize {
   FULL,
   /// A card with name, value and buttons on one line, above the entries.
   SMALL,
-  /// A disc that shows only the counter value. Clicking it opens a full card.
-  DOT
+  /// A square card without entries, which sheds its version, name and value as it shrinks.
+  TINY
 }

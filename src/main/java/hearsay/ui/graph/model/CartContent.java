@@ -74,7 +74,8 @@ public record CartContent(List<Slot> slots, String time, String clock) {
         .collect(Collectors.joining(", "));
   }
 
-  /// Returns the first letter of each item in the cart, for a disc, or a dash for an empty cart.
+  /// Returns the first letter of each item in the cart, for a tiny card, or a dash for an empty
+  /// cart.
   public String initials() {
     var initials =
         slots.stream()

@@ -1,7 +1,7 @@
 // Shows the card of a node, whose pictures are part of the data.
 
 // The least width of a tiny card that has a name, and the largest font of a card's remarks.
-const NAMED_DISC = 36;
+const NAMED_TINY = 36;
 const MAX_TAG = 22;
 
 // The font size of the name beside a card that has no room for it.
@@ -46,7 +46,7 @@ function showNode(node, time, since, isMoving, words) {
     face = faces[valueAt(node.states, time)],
     before = faces[valueAt(node.states, since)] ?? face,
     part = node.parts && valueAt(node.parts, time);
-  const isTagged = detailOf(layout) === DETAIL.dot && words.includes(state?.title);
+  const isTagged = detailOf(layout) === DETAIL.tiny && words.includes(state?.title);
   if (!isNew(card, state, face, before, part, isTagged)) return;
   const oldValue = card.querySelector('.value')?.textContent;
   card.replaceChildren();
@@ -58,7 +58,7 @@ function showNode(node, time, since, isMoving, words) {
   card.prepend(Object.assign(svg('title'), { textContent: state.spoken || state.title }));
   if (isTagged) tagName(card, box, state.title);
   for (const remark of card.querySelectorAll('.tag')) keepInside(remark, box.x);
-  if (isMoving && layout.card !== 'dot') roll(card.querySelector('.value'), oldValue);
+  if (isMoving && layout.card !== 'tiny') roll(card.querySelector('.value'), oldValue);
   if (before !== face) {
     const old = entriesIn(Object.assign(svg('g'), { innerHTML: markup(before) }));
     for (const entry of entriesIn(card))

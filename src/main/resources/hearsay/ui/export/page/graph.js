@@ -14,9 +14,9 @@ const HIGHLIGHT = 1200;
 const SLIDE = 500;
 
 // How much a plan's cards show. Only the larger of the tiny ones have a name.
-const DETAIL = { dot: 0, namedDot: 1, small: 2, full: 3 };
+const DETAIL = { tiny: 0, namedTiny: 1, small: 2, full: 3 };
 const detailOf = ({ card, boxes }) =>
-  DETAIL[card === 'dot' && boxes.find(Boolean)?.width >= NAMED_DISC ? 'namedDot' : card];
+  DETAIL[card === 'tiny' && boxes.find(Boolean)?.width >= NAMED_TINY ? 'namedTiny' : card];
 
 // The font size in pixels down to which a cart keeps what its rule decides by.
 const SMALLEST_CART_FONT = 9;
@@ -71,7 +71,7 @@ function chooseLayout(time, press, isMoving) {
   graph.setAttribute('preserveAspectRatio', slide.matches('.tall') ? 'xMidYMin' : 'xMidYMid');
   if (plan === before?.plan) return;
   layout = { ...area, ...plan, area, plan };
-  const hasMargin = !isNarrow(area) && area.plans.some(it => it.card !== 'dot'),
+  const hasMargin = !isNarrow(area) && area.plans.some(it => it.card !== 'tiny'),
     margin = hasMargin ? 0.6 * Math.min(area.plans[0].em, MAX_TAG) : 0;
   const top = area.band ? area.top : -margin,
     bottom = Math.max(area.bottom, area.height + (area.band ? 0 : margin));

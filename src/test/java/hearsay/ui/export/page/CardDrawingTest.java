@@ -26,8 +26,8 @@ class CardDrawingTest {
     "SMALL, 160, 44, 1002 2 1000",
     "SMALL, 50, 60, 1002 n1 2 n2",
     "SMALL, 160, 28, 1002",
-    "DOT, 40, 40, 1002",
-    "DOT, 20, 20, ''"
+    "TINY, 40, 40, 1002",
+    "TINY, 20, 20, ''"
   })
   void aSmallCardLeavesOutDetailInsteadOfShrinkingItsText(
       CardSize size, double width, double height, String expected) {

@@ -204,7 +204,7 @@ class HandoutPageTest {
             """));
 
     var bold = "line[stroke=\"#%06X\"]".formatted(PagePictures.PALETTE.spreading() & 0xFFFFFF);
-    assertThat(pictured("A bold arrow.", "svg:first-child > .dot " + bold)).hasSize(1);
+    assertThat(pictured("A bold arrow.", "svg:first-child > .tiny " + bold)).hasSize(1);
     assertThat(pictured("A bold arrow.", "figcaption .useful")).hasSize(1);
   }
 

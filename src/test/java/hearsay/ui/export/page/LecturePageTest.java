@@ -56,7 +56,7 @@ class LecturePageTest {
           ...all('button, #graph text').filter(part => isOutside(part.getBoundingClientRect())),
           ...all('html, #message, #board, #legend, #curves' + (innerWidth > 400 ? ', #diagram' : ''))
             .filter(part => part.scrollHeight > part.clientHeight + 1 || part.scrollWidth > part.clientWidth + 1),
-          ...all('#words, #caption, #graph:not(.dot) .value').filter(text => text.textContent && pixels(text) < 12),
+          ...all('#words, #caption, #graph:not(.tiny) .value').filter(text => text.textContent && pixels(text) < 12),
           ...all('#curves > svg text').filter(text => pixels(text) < 11),
         ].map(part => `press ${it.index}: ${part.id || part.outerHTML.slice(0, 200)}`);
       })

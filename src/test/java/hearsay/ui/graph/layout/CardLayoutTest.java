@@ -56,7 +56,7 @@ class CardLayoutTest {
   void aFewDiscsKeepTheirNamesInHalfOfASmallProjector() {
     var metrics = plan(new Area(400, 260), 7, "mesh", Map.of(), PROJECTOR).metrics();
 
-    assertThat(metrics.size()).isEqualTo(CardSize.DOT);
+    assertThat(metrics.size()).isEqualTo(CardSize.TINY);
     assertThat(metrics.fit()).isEqualTo(CardFit.ROOMY);
   }
 
@@ -121,7 +121,7 @@ class CardLayoutTest {
   void aFewNodesKeepTheirPlusBesideALessonOnTheSmallestProjector(int count) {
     var metrics = plan(new Area(528, 375), count, "mesh", Map.of(), PROJECTOR).metrics();
 
-    assertThat(metrics.size()).isNotEqualTo(CardSize.DOT);
+    assertThat(metrics.size()).isNotEqualTo(CardSize.TINY);
     assertThat(metrics.em()).isGreaterThanOrEqualTo(18);
   }
 
@@ -170,7 +170,7 @@ class CardLayoutTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"5,FULL", "12,FULL", "20,SMALL", "100,DOT"})
+  @CsvSource({"5,FULL", "12,FULL", "20,SMALL", "100,TINY"})
   void cardsShrinkAsNodesGetMore(int count, CardSize expected) {
     var plan = plan(new Area(1280, 650), count, "mesh", Map.of(), DESK);
 

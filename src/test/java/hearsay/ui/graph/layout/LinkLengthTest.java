@@ -51,7 +51,7 @@ class LinkLengthTest {
 
         var what = "%d nodes in %d pixels: %s".formatted(count, width, plan.metrics());
         softly.assertThat(shortest).as(what).isGreaterThanOrEqualTo(44);
-        softly.assertThat(plan.metrics().size()).as(what).isNotEqualTo(CardSize.DOT);
+        softly.assertThat(plan.metrics().size()).as(what).isNotEqualTo(CardSize.TINY);
       }
     }
     softly.assertAll();
