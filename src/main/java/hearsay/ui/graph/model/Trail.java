@@ -14,10 +14,14 @@ import java.util.List;
 public record Trail(List<Origin> origins, List<Hop> hops) {
   public static final Trail NONE = new Trail(List.of(), List.of());
 
+  /// A node that has made updates.
+  ///
   /// @param amount what a counter's node has added and subtracted; zero for a cart
   /// @param colour the index of a node colour, or [Cell#NEUTRAL]
   public record Origin(String node, Tally amount, int colour) {}
 
+  /// A message that has changed its receiver.
+  ///
   /// @param depth 1 for the first message of a chain, 2 for the next, and so on
   /// @param colour the index of a node colour, or [Cell#NEUTRAL]
   public record Hop(Link link, int depth, int colour) {}
