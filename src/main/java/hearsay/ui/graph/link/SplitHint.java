@@ -134,7 +134,7 @@ public final class SplitHint {
         Stream.of(0.0, 0.25, 0.5, 0.75, 1.0)
             .map(fraction -> beside(path.at(fraction), cards, stage))
             .min(
-                Comparator.comparing((Box it) -> it.overlapArea(cards))
+                Comparator.comparingDouble((Box it) -> it.overlapArea(cards))
                     .thenComparing(path::crosses))
             .orElseThrow();
     words.relocate(box.x(), box.y());
