@@ -14,21 +14,20 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The commands that involve the discovery server. A node that is added to a cluster with a server
 /// is a newcomer, which gets its links only once it has registered and received its peer list.
 ///
-/// A command returns when its newcomers have their links or have been refused, so the next step
-/// does not depend on timing. Thread-safe. Callers must not hold the `CommandLock`, which is free
-/// while a command waits.
+/// The request and the answer each take one message delay of cluster time, so a pause stops them.
+/// No command waits for that. Call [#finish] before a step, so that the step's result does not
+/// depend on how soon it comes.
+///
+/// Thread-safe. Callers must not hold the `CommandLock`, which is free while the server answers.
 final class Admission {
   /// How long a command waits for the server. After that, newcomers join in the background.
   private static final Duration LIMIT = Duration.ofSeconds(60);
-
-  /// The most that a request or its answer is delayed, so that no press waits long for a command.
-  private static final long MAX_HOP_NANOS = 2_000_000_000L;
 
   /// How many nodes register with the embedded server at once. Hundreds would queue until their
   /// requests time out, and then wait for their next heartbeat.
@@ -41,15 +40,32 @@ final class Admission {
   private final CommandLock commands;
   private final Discovery discovery;
   private final MembershipChanges membership;
+  private final RoundDriver rounds;
   private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
-  private final AtomicInteger commandsInProgress = new AtomicInteger();
+
+  /// What is on its way, if anything. It changes only under the `CommandLock`. No gossip round
+  /// begins meanwhile, or the pace would decide which rounds a newcomer misses.
+  private volatile @Nullable Leg leg;
+
+  /// One direction of the exchange with the server.
+  private sealed interface Leg {
+    /// When it arrives, in cluster time.
+    long dueNanos();
+  }
+
+  /// @param returning the linked nodes that must first get back on a restarted server's list
+  private record Requests(long dueNanos, List<String> returning, List<String> newcomers)
+      implements Leg {}
+
+  private record Answers(long dueNanos) implements Leg {}
 
   Admission(
       ClusterSettings settings,
       NodeWaits waits,
       CommandLock commands,
       Discovery discovery,
-      MembershipChanges membership) {
+      MembershipChanges membership,
+      RoundDriver rounds) {
     this.settings = settings;
     this.scheduler = settings.host().scheduler();
     this.clock = waits.clock();
@@ -57,6 +73,7 @@ final class Admission {
     this.commands = commands;
     this.discovery = discovery;
     this.membership = membership;
+    this.rounds = rounds;
   }
 
   /// Sets up discovery on a background thread, because loading the HTTP classes is slow.
@@ -92,6 +109,7 @@ final class Admission {
   /// Waits until the server, if there is one, has answered or refused every running node.
   void awaitRegistrations() {
     scheduler.await(opened, LIMIT);
+    finish();
     register(members.names());
   }
 
@@ -116,6 +134,7 @@ final class Admission {
   }
 
   void stopServer() {
+    finish();
     requireOwnServer();
     commands.run(discovery::stop);
   }
@@ -149,36 +168,85 @@ final class Admission {
   ///   that travel are not among those.
   private <T> T introducing(CommandLock.Change<T> change, boolean isAfterRestart, Consumer<T> taken)
       throws IOException {
-    commandsInProgress.incrementAndGet();
-    try {
-      var result = commands.change(change);
-      var hop = hop();
-      if (hop.isPositive()) {
-        taken.accept(result);
-      }
-      if (isAfterRestart || !members.newcomers().isEmpty()) {
-        scheduler.sleep(hop);
-        register(isAfterRestart ? members.linkable() : List.of());
-        register(members.newcomers());
-        if (hasAdmissible()) {
-          scheduler.sleep(hop);
-          admit();
-        }
-      }
-      if (!hop.isPositive()) {
-        taken.accept(result);
-      }
-      return result;
-    } finally {
-      commandsInProgress.decrementAndGet();
+    finish();
+    // A request or an answer has the delay of a message, while messages move by themselves.
+    boolean travels = !members.isManual() && !clock.isPaused() && clock.hopClusterNanos() > 0;
+    var result =
+        commands.change(() -> {
+          var made = change.make();
+          if (travels) {
+            taken.accept(made);
+          }
+          if (isAfterRestart || !members.newcomers().isEmpty()) {
+            var returning = isAfterRestart ? members.linkable() : List.<String>of();
+            rounds.suspend();
+            send(new Requests(afterHop(), returning, members.newcomers()));
+          }
+          return made;
+        });
+    if (!travels) {
+      finish();
+      taken.accept(result);
+    }
+    return result;
+  }
+
+  private long afterHop() {
+    return clock.nowNanos() + clock.hopClusterNanos();
+  }
+
+  /// The arrival may block, so it does not run on the clock's thread.
+  private void send(Leg next) {
+    leg = next;
+    var _ = clock.at(next.dueNanos(), () -> scheduler.execute(() -> arrive(next)));
+  }
+
+  /// Whether requests or answers are on their way. It does not block.
+  boolean isUnderWay() {
+    return leg != null;
+  }
+
+  /// Whether requests or answers have had their delay, and are being handled. It does not block.
+  boolean isArriving() {
+    var present = leg;
+    return present != null && present.dueNanos() <= clock.nowNanos();
+  }
+
+  /// Skips the rest of the delay. It returns when the newcomers have their links or have been
+  /// refused, also while the cluster is paused.
+  void finish() {
+    for (var present = leg; present != null; present = leg) {
+      arrive(present);
     }
   }
 
-  /// A request or an answer has the delay of a message, while messages move by themselves.
-  private Duration hop() {
-    return members.isManual() || clock.isPaused()
-        ? Duration.ZERO
-        : Duration.ofNanos(Math.min(clock.pace().hopNanos(), MAX_HOP_NANOS));
+  /// The timer and [#finish] may both call this. Registering twice is harmless, and only the first
+  /// of them goes on.
+  private void arrive(Leg arriving) {
+    if (isUnderWay(arriving) && arriving instanceof Requests(_, var returning, var newcomers)) {
+      register(returning);
+      register(newcomers);
+    }
+    commands.run(() -> {
+      if (!isUnderWay(arriving)) {
+        return;
+      }
+      if (arriving instanceof Requests && !admissible().isEmpty()) {
+        send(new Answers(afterHop()));
+        return;
+      }
+      try {
+        admit();
+      } finally {
+        leg = null;
+        rounds.resume();
+      }
+    });
+  }
+
+  @SuppressWarnings("ReferenceEquality") // on a paused clock, a later leg may be equal
+  private boolean isUnderWay(Leg asked) {
+    return leg == asked;
   }
 
   private void register(List<String> nodes) {
@@ -200,13 +268,12 @@ final class Admission {
         .forEach(discovery::join);
   }
 
-  /// Admits the newcomers that no command is waiting for, such as those of an external server that
+  /// Admits the newcomers that nothing is on its way for, such as those of an external server that
   /// has come back. Call it periodically.
-  void admitLate(RoundDriver rounds) {
+  void admitLate() {
     if (!members.newcomers().isEmpty() && opened.isDone()) {
-      commands.runIfOpen(
-          () -> join(commandsInProgress.get() == 0 ? members.newcomers() : List.of()));
-      if (hasAdmissible() && commandsInProgress.get() == 0) {
+      commands.runIfOpen(() -> join(isUnderWay() ? List.of() : members.newcomers()));
+      if (hasAdmissible() && !isUnderWay()) {
         rounds.betweenRounds(this::admit);
       }
     }

@@ -111,7 +111,8 @@ public final class Cluster implements Engine {
             journal,
             waits,
             new StepCondition(clock, members, waits, matcher, requests, journal),
-            links::passable);
+            links::passable,
+            this::isJoining);
     this.clocks = new NodeClocks(journal);
     this.operations =
         new OperationDispatcher(settings.rule(), members, clock, waits, clocks, journal, client);
@@ -121,9 +122,9 @@ public final class Cluster implements Engine {
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
     this.membership =
         new MembershipChanges(settings, journal, members, links, linkEditor, discovery);
-    this.admission = new Admission(settings, waits, commands, discovery, membership);
     this.retirement = new Retirement(clock, members, waits, links, discovery);
     this.rounds = new RoundDriver(waits, links, journal);
+    this.admission = new Admission(settings, waits, commands, discovery, membership, rounds);
     this.toggle = new DeliverySwitch(members, waits, links, matcher, journal);
     this.manual = new ManualDelivery(this, commands, waits, toggle, links, operations, clocks);
     this.housekeeping = new Housekeeping(scheduler, this::runMaintenance);
@@ -339,7 +340,18 @@ public final class Cluster implements Engine {
 
   /// Whether the nodes are idle and every moving message has crossed its socket. It does not block.
   public boolean awaitsOnlyDelays() {
-    return new Quiescence(members, journal).awaitsOnlyDelays();
+    return !admission.isArriving() && new Quiescence(members, journal).awaitsOnlyDelays();
+  }
+
+  /// Whether a step's requests to the discovery server, or their answers, are on their way. It does
+  /// not block.
+  public boolean isJoining() {
+    return admission.isUnderWay();
+  }
+
+  /// Skips the rest of their delay, and waits until the newcomers have their links or are refused.
+  public void finishJoining() {
+    admission.finish();
   }
 
   public Startups startups() {
@@ -434,11 +446,13 @@ public final class Cluster implements Engine {
     return addNodes(1).getFirst();
   }
 
-  /// Adds nodes. With a discovery server, they stand alone until it has given them their peers; see
-  /// [Admission].
+  /// Adds nodes. With a discovery server, it returns once that has given them their peers or has
+  /// refused them.
   @Override
   public List<String> addNodes(int count) throws IOException {
-    return admission.add(count, _ -> {});
+    var names = admission.add(count, _ -> {});
+    finishJoining();
+    return names;
   }
 
   Admission admission() {
@@ -561,6 +575,7 @@ public final class Cluster implements Engine {
   /// @throws IllegalStateException if the cluster is closed
   public void startDiscovery() throws IOException {
     admission.startServer(() -> {});
+    finishJoining();
   }
 
   /// Deregisters the nodes and stops the embedded discovery server. A replacement cluster can then
@@ -606,7 +621,7 @@ public final class Cluster implements Engine {
       membership.cleanUpFailed();
       links.refreshExternal(System.nanoTime()); // external nodes always run in real time
     });
-    admission.admitLate(rounds);
+    admission.admitLate();
   }
 
   public NodeRecovery recovery() {

@@ -259,11 +259,12 @@ public final class RoundDriver {
         .anyMatch(call -> call != null && call.hasReplyArrived());
   }
 
-  private synchronized void suspend() {
+  /// Lets no round begin or end by itself until [#resume]. Calls may nest.
+  synchronized void suspend() {
     suspensions++;
   }
 
-  private synchronized void resume() {
+  synchronized void resume() {
     suspensions--;
     schedule();
   }

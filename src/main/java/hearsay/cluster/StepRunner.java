@@ -36,7 +36,8 @@ public final class StepRunner {
   }
 
   /// Takes a step. It blocks, except that an update in automatic mode is applied in the background.
-  /// It never waits for a quorum, whose result appears in the journal later.
+  /// It never waits for a message's delay: the result of a quorum or a join appears in the journal
+  /// later.
   ///
   /// @return a future that completes once the step is in the journal. It holds the reason if a node
   ///   refuses an update, which is then no step, or if a rule fails to merge a message.
@@ -44,6 +45,7 @@ public final class StepRunner {
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static CompletableFuture<Optional<Detail>> start(Engine engine, Step step)
       throws IOException {
+    finishJoining(engine);
     if (engine instanceof Cluster cluster && !(step instanceof Step.Crash)) {
       cluster.startups().finish(); // a crash may interrupt a replay
     }
@@ -53,19 +55,31 @@ public final class StepRunner {
         : new StepRunner(engine).take(step);
   }
 
-  /// Like [#start], but waits for the result. The caller must handle `start over`, `wait` and
-  /// `remember`.
+  private static void finishJoining(Engine engine) {
+    if (engine instanceof Cluster cluster) {
+      cluster.finishJoining();
+    }
+  }
+
+  private static Optional<Detail> complete(Engine engine, Step step) throws IOException {
+    var refusal = start(engine, step).join();
+    finishJoining(engine);
+    return refusal;
+  }
+
+  /// Like [#start], but waits for the result, and a join ends at once. The caller must handle
+  /// `start over`, `wait` and `remember`.
   ///
   /// @throws IllegalArgumentException also if a node refuses a step of a story, because the later
   ///   ones rely on it
   public static Optional<Detail> perform(Engine engine, Command command) throws IOException {
     switch (command) {
       case Step step -> {
-        return start(engine, step).join();
+        return complete(engine, step);
       }
       case Command.StoryStep(var written, var step, var name) -> {
         long begin = engine.journal().end();
-        var refusal = start(engine, step).join();
+        var refusal = complete(engine, step);
         if (refusal.isPresent()) {
           throw CommandRefusal.because(
               "refused.step", written.toString(), StoredText.translate(refusal.get()));

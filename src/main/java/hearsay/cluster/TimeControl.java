@@ -27,19 +27,24 @@ public final class TimeControl {
   /// Supplies the links that can currently carry messages. It may be called on the clock thread.
   private final Supplier<Stream<Link>> passable;
 
+  /// See [Cluster#isJoining].
+  private final BooleanSupplier isJoining;
+
   TimeControl(
       CommandLock commands,
       ClusterClock clock,
       Journal journal,
       NodeWaits waits,
       StepCondition stepCondition,
-      Supplier<Stream<Link>> passable) {
+      Supplier<Stream<Link>> passable,
+      BooleanSupplier isJoining) {
     this.commands = commands;
     this.clock = clock;
     this.journal = journal;
     this.waits = waits;
     this.stepCondition = stepCondition;
     this.passable = passable;
+    this.isJoining = isJoining;
   }
 
   /// Sets the message delay (0 to 5 s of real time). Pending timers and deliveries are rescaled.
@@ -111,6 +116,9 @@ public final class TimeControl {
   }
 
   boolean canPropagate() {
+    if (isJoining.getAsBoolean()) {
+      return true;
+    }
     if (journal.latest().rounds().isOn()) {
       return !Settling.isSettled(journal.latest());
     }

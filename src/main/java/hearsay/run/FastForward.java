@@ -31,6 +31,9 @@ final class FastForward {
 
   /// Like [GossipWait#settle], for a cluster that has a message delay.
   static boolean settle(Cluster cluster) {
+    if (cluster.isJoining() && !skipUntil(cluster, _ -> !cluster.isJoining(), SKIPS_PER_HOP)) {
+      return false;
+    }
     if (cluster.rounds().isOn()) {
       cluster.rounds().finishGossip();
       return !GossipWait.isOutOfRounds(cluster.journal().latest());

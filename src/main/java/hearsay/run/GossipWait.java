@@ -1,6 +1,7 @@
 package hearsay.run;
 
 import hearsay.cluster.Cluster;
+import hearsay.cluster.Engine;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Settling;
@@ -56,6 +57,7 @@ public final class GossipWait {
   /// Lets gossip that the user is watching finish at full speed, and the nodes log it. It gives up
   /// on gossip that takes long, as it may on a link that loses almost everything.
   public static void hurry(Cluster cluster) {
+    cluster.finishJoining();
     if (cluster.startups().isAnyReplaying()) {
       cluster.startups().finish();
     }
@@ -89,6 +91,8 @@ public final class GossipWait {
   /// Waits until gossip that nobody is watching has settled, or a rule has failed. Returns false if
   /// that takes too long.
   boolean settle(Cluster cluster) {
+    await(cluster, now -> now.isPaused() || !cluster.isJoining(), usualWait(hopNanos));
+    cluster.finishJoining();
     if (cluster.rounds().isOn()) {
       await(cluster, Settling::isSettled, Duration.ofNanos(WATCHED_ROUND_HOPS * hopNanos));
       cluster.rounds().finishGossip();
@@ -130,6 +134,12 @@ public final class GossipWait {
       skip(cluster);
     }
     return true;
+  }
+
+  /// Whether [#hurry] would have nothing to finish. It does not block.
+  static boolean isPlayedOut(Engine engine) {
+    return !(engine instanceof Cluster cluster && cluster.isJoining())
+        && Settling.isPlayedOut(engine.journal().latest());
   }
 
   static boolean isOver(ClusterSnapshot now) {

@@ -204,8 +204,7 @@ record Navigator(
           && launcher.obstacle().isEmpty()) {
         launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(() -> play(List.of())));
       }
-    } else if (!clusters.engines().stream()
-        .allMatch(it -> Settling.isPlayedOut(it.journal().latest()))) {
+    } else if (!clusters.engines().stream().allMatch(GossipWait::isPlayedOut)) {
       play(List.of());
     }
   }

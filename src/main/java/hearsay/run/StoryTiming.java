@@ -10,7 +10,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.verdict.Settling;
 import hearsay.story.Story;
 import java.io.IOException;
 import java.time.Duration;
@@ -116,7 +115,7 @@ public final class StoryTiming {
     for (var rest = steps; !rest.isEmpty(); ) {
       var group = Story.firstGroup(rest);
       rest = rest.subList(group.size(), rest.size());
-      play(group);
+      play(group, isUrgent);
       if (!rest.isEmpty()) {
         watch(group.getLast().command(), isUrgent);
         clusters.forEach(GossipWait::hurry);
@@ -130,7 +129,10 @@ public final class StoryTiming {
     var hop = Duration.ofNanos(cluster.clock().pace().hopNanos());
     GossipWait.await(
         cluster,
-        now -> isUrgent.getAsBoolean() || now.isPaused() || GossipWait.isOver(now),
+        now ->
+            isUrgent.getAsBoolean()
+                || now.isPaused()
+                || (!cluster.isJoining() && GossipWait.isOver(now)),
         hop.multipliedBy(WATCHED_HOPS));
     if (!(step instanceof Step.SetManual)) {
       GossipWait.await(cluster, _ -> isUrgent.getAsBoolean(), hop);
@@ -146,10 +148,7 @@ public final class StoryTiming {
       total = total.plus(answerLimit(cluster).multipliedBy(intercepts));
       long watchedNanos = (WATCHED_HOPS + 1) * cluster.clock().pace().hopNanos();
       total = total.plus(GossipWait.HURRY_LIMIT.plusNanos(watchedNanos).multipliedBy(gaps));
-      total =
-          Settling.isPlayedOut(cluster.journal().latest())
-              ? total
-              : total.plus(GossipWait.HURRY_LIMIT);
+      total = GossipWait.isPlayedOut(cluster) ? total : total.plus(GossipWait.HURRY_LIMIT);
     }
     return total;
   }
@@ -160,6 +159,11 @@ public final class StoryTiming {
   /// @throws IllegalArgumentException if a step is refused, with a message for the user
   /// @throws IOException if a port or write-ahead log cannot be opened
   public void play(List<Story.Entry> group) throws IOException {
+    play(group, () -> false);
+  }
+
+  private void play(List<Story.Entry> group, BooleanSupplier isUrgent) throws IOException {
+    clusters.forEach(Cluster::finishJoining);
     boolean isSingle = group.size() == 1 && !(group.getFirst().command() instanceof Step.Intercept);
     var frozen = isSingle ? List.<Cluster>of() : clusters;
     frozen.forEach(cluster -> cluster.clock().freeze());
@@ -168,6 +172,9 @@ public final class StoryTiming {
         clusters.forEach(it -> it.startups().finish());
         if (entry.isConcurrent()) { // or a crash would race with the sockets
           frozen.forEach(it -> GossipWait.await(it, _ -> it.awaitsOnlyDelays(), SENDING_LIMIT));
+        }
+        if (entry.command() instanceof Step.Intercept it) {
+          clusters.forEach(cluster -> awaitMessage(cluster, it.link(), isUrgent));
         }
         play((Step) entry.command(), entry.name());
       }
@@ -178,9 +185,6 @@ public final class StoryTiming {
   }
 
   private void play(Step step, String name) throws IOException {
-    if (step instanceof Step.Intercept it) {
-      clusters.forEach(cluster -> awaitMessage(cluster, it.link()));
-    }
     var begins = clusters.stream().map(it -> it.journal().end()).toList();
     var refusal = sides.take(step);
     // Concurrent updates go on if only some of their nodes refuse, as they do in the window.
@@ -194,20 +198,32 @@ public final class StoryTiming {
     }
   }
 
-  /// Waits for a message on a link. Time runs only if the steps so far have not sent one.
-  private static void awaitMessage(Cluster cluster, Link link) {
+  /// Waits for a message on a link. Time runs only if the steps so far have not sent one, and at
+  /// full speed once `isUrgent`.
+  private static void awaitMessage(Cluster cluster, Link link, BooleanSupplier isUrgent) {
     Predicate<ClusterSnapshot> hasMessage =
         now ->
             now.flights().values().stream().anyMatch(it -> it.link().equals(link) && !it.waits());
     GossipWait.await(cluster, _ -> cluster.awaitsOnlyDelays(), SOCKET_LIMIT);
     if (!hasMessage.test(cluster.journal().latest())) {
-      cluster.clock().unfreeze();
-      try {
-        GossipWait.await(cluster, hasMessage, answerLimit(cluster));
-      } finally {
-        cluster.clock().freeze();
+      runUntil(cluster, hasMessage.or(_ -> isUrgent.getAsBoolean()));
+      if (isUrgent.getAsBoolean() && !hasMessage.test(cluster.journal().latest())) {
+        long hopNanos = cluster.clock().pace().hopNanos();
+        cluster.time().setHopNanos(cluster.clock().hopClusterNanos());
+        runUntil(cluster, hasMessage);
+        cluster.time().setHopNanos(hopNanos);
       }
       GossipWait.await(cluster, _ -> cluster.awaitsOnlyDelays(), SOCKET_LIMIT);
+    }
+  }
+
+  /// Lets the time of a frozen cluster run.
+  private static void runUntil(Cluster cluster, Predicate<ClusterSnapshot> condition) {
+    cluster.clock().unfreeze();
+    try {
+      GossipWait.await(cluster, condition, answerLimit(cluster));
+    } finally {
+      cluster.clock().freeze();
     }
   }
 

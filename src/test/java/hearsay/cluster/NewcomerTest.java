@@ -58,6 +58,15 @@ class NewcomerTest {
     }
   }
 
+  private void beginJoin(String setup) throws IOException {
+    start(settings(2).withHopNanos(HOP_NANOS), setup);
+    StepRunner.start(cluster, (Step) CommandParser.parse("join")).join();
+  }
+
+  private boolean isListed(String node) {
+    return now().environment().discovery().registeredNodes().contains(node);
+  }
+
   private void letGossipRun() {
     host.scheduler().sleep(Duration.ofSeconds(5));
   }
@@ -106,7 +115,8 @@ class NewcomerTest {
 
   @Test
   void itStandsAloneWhileItsRequestAndTheAnswerTravel() throws IOException {
-    start(settings(2).withHopNanos(HOP_NANOS), "join");
+    beginJoin("gossip tree");
+    letGossipRun();
 
     var started = last(it -> it instanceof JournalEvent.NodeStarted);
     var listed =
@@ -126,6 +136,59 @@ class NewcomerTest {
     assertThat(Settling.isSettled(meanwhile)).isFalse();
     assertThat(now().awaitsPeers("n3")).isFalse();
     assertThat(neighbours("n3")).containsExactlyInAnyOrder("n1", "n2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPauseStopsTheRequestOrTheAnswer(boolean isAnswer) throws IOException {
+    beginJoin("gossip tree");
+    host.scheduler().await(() -> !isAnswer || isListed("n3"), Duration.ofSeconds(5));
+
+    cluster.time().pause();
+    letGossipRun();
+
+    assertThat(isListed("n3")).isEqualTo(isAnswer);
+    assertThat(neighbours("n3")).isEmpty();
+
+    cluster.time().resume();
+    letGossipRun();
+
+    assertThat(neighbours("n3")).containsExactlyInAnyOrder("n1", "n2");
+  }
+
+  @Test
+  void aStepOfTimeMovesAPausedJoinOn() throws IOException {
+    beginJoin("gossip tree");
+    cluster.time().pause();
+
+    assertThat(cluster.time().step(_ -> {})).isTrue();
+    letGossipRun();
+
+    assertThat(neighbours("n3")).hasSize(2);
+    assertThat(now().isPaused()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"add 1 at n3", "cut n1-n3", "crash n3", "crash discovery"})
+  void theNextStepFindsTheJoinCompleteEvenDuringAPause(String step) throws IOException {
+    beginJoin("gossip tree");
+    cluster.time().pause();
+    assertThat(neighbours("n3")).isEmpty();
+
+    take(step);
+
+    var taken = (JournalEvent.Stepped) last(it -> it instanceof JournalEvent.Stepped).event();
+    assertThat(cluster.journal().snapshotAt(taken.begin()).link(new Link("n3", "n1"))).isPresent();
+  }
+
+  @Test
+  void noRoundBeginsDuringAJoin() throws IOException {
+    beginJoin("gossip push; add 1 at n1");
+    letGossipRun();
+
+    long linked = last(it -> it instanceof JournalEvent.TopologyChanged).position();
+    assertThat(cluster.journal().snapshotAt(linked).rounds().round()).isZero();
+    assertThat(values()).containsOnly(1L);
   }
 
   @Test

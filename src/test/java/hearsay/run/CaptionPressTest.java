@@ -78,6 +78,38 @@ class CaptionPressTest {
     assertThat(fewer.presses()).map(it -> it.taken() + it.text()).containsExactly("0", "1A", "2");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"gossip tree", "gossip push"})
+  void aJoinTravelsAfterItsPressAndTheNextWordsFindItComplete(String gossip) throws StoryException {
+    lecturer.run.open(
+        Lecture.parse("nodes 2; manual off; " + gossip + "\njoin\nsay: It has its peers."),
+        _ -> lecturer.base.withSomeDiscovery().withHopNanos(Duration.ofSeconds(1).toNanos()),
+        Callback.of(_ -> {}, _ -> {}));
+    while (lecturer.run.latest().node("n3").isEmpty()) {
+      lecturer.run.next(() -> {});
+    }
+    assertThat(lecturer.run.latest().awaitingPeers()).containsExactly("n3");
+
+    lecturer.run.next(() -> {});
+
+    assertThat(lecturer.run.latest().awaitingPeers()).isEmpty();
+  }
+
+  @Test
+  void aStepAwaitsItsMessageAtFullSpeedIfAnotherPressWaits() throws Exception {
+    var hop = Duration.ofSeconds(5);
+    var steps = Story.parse("nodes 2; manual off; drop n1>n2").entries();
+    lecturer.begin(lecturer.base.withHopNanos(hop.toNanos()));
+    var virtualTime = lecturer.base.host().scheduler();
+    long begin = virtualTime.nanoTime();
+
+    new StoryTiming(lecturer.run.engines()).playPress(List.of(steps.getLast()), () -> true);
+
+    assertThat((virtualTime.nanoTime() - begin) / Duration.ofSeconds(1).toNanos()).isZero();
+    assertThat(lecturer.run.script().live().steps()).hasSize(1);
+    assertThat(lecturer.run.latest().hopNanos()).isEqualTo(hop.toNanos());
+  }
+
   @Test
   void theyKeepTheirPaceUnlessAnotherPressWaits() throws Exception {
     var hop = Duration.ofSeconds(1);
