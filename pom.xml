@@ -362,7 +362,7 @@
       <id>bench</id>
       <properties>
         <bench/>
-        <tool.command>hearsay.bench.BenchCommand ${bench}</tool.command>
+        <tool.command>--enable-native-access=ALL-UNNAMED hearsay.bench.BenchCommand ${bench}</tool.command>
         <tool.skip>false</tool.skip>
         <skipTests>true</skipTests>
       </properties>

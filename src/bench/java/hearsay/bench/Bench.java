@@ -32,6 +32,7 @@ final class Bench {
     benchmarks.put("window", new Window(venue));
     benchmarks.put("package", new PackagedWindow(venue));
     benchmarks.put("cost", new WindowCost(venue));
+    benchmarks.put("press", new PressLatency(venue));
     benchmarks.put("crowd", new Crowd(venue));
     benchmarks.put("rule", new RuleChecking(venue));
     benchmarks.put("diagram", new DiagramScrolling(venue));

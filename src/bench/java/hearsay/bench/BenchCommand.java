@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -28,8 +29,8 @@ final class BenchCommand implements Callable<Integer> {
       split = ",",
       paramLabel = "NAME",
       description =
-          "Only these: visible, repair, durable, restart, recover, window, package, cost, crowd,"
-              + " rule, diagram, story, page, practice, simulate.")
+          "Only these: visible, repair, durable, restart, recover, window, package, cost, press,"
+              + " crowd, rule, diagram, story, page, practice, simulate.")
   private Set<String> only = Set.of();
 
   @Option(names = "--json", description = "One JSON object instead of the table.")
@@ -47,7 +48,7 @@ final class BenchCommand implements Callable<Integer> {
       names = "--launcher",
       paramLabel = "FILE",
       description =
-          "For restart, package, cost and whole commands: the packaged program, as"
+          "For restart, package, cost, press and whole commands: the packaged program, as"
               + " target/dist/hearsay/bin/hearsay.")
   private @Nullable Path launcher;
 
@@ -55,7 +56,8 @@ final class BenchCommand implements Callable<Integer> {
       names = "--baseline",
       paramLabel = "FILE",
       description =
-          "For cost and rule: the launcher of another build, which is timed in the same run.")
+          "For cost, press and rule: the launcher of another build, which is timed in the same"
+              + " run.")
   private @Nullable Path baseline;
 
   @Option(
@@ -63,6 +65,8 @@ final class BenchCommand implements Callable<Integer> {
       paramLabel = "FILE",
       description = "For rule: a correct rule file to time instead of the usual ones. Repeatable.")
   private List<Path> rules = List.of();
+
+  @Mixin private PressOptions presses = new PressOptions();
 
   private BenchCommand() {}
 
@@ -75,7 +79,7 @@ final class BenchCommand implements Callable<Integer> {
     var out = spec.commandLine().getOut();
     try {
       var results =
-          new Bench(isQuick, new Venue(isOnScreen, launcher, baseline, rules))
+          new Bench(isQuick, new Venue(isOnScreen, launcher, baseline, rules, presses))
               .run(only, line -> say(out, line));
       if (isJson) {
         out.println(results.toJson());

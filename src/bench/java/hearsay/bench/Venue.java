@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 /// @param baseline the launcher of another build to compare with, or null
 /// @param rules correct rule files to time; if empty, the benchmark writes its own
 record Venue(
-    boolean isOnScreen, @Nullable Path launcher, @Nullable Path baseline, List<Path> rules) {
+    boolean isOnScreen,
+    @Nullable Path launcher,
+    @Nullable Path baseline,
+    List<Path> rules,
+    PressOptions presses) {
   /// Needs neither a display nor a package.
-  static final Venue ANYWHERE = new Venue(false, null, null, List.of());
+  static final Venue ANYWHERE = new Venue(false, null, null, List.of(), new PressOptions());
 
   /// Java's options for a window, which is drawn by software in either case.
   List<String> windowOptions() {
