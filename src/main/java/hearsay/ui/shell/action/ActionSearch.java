@@ -77,18 +77,28 @@ public final class ActionSearch {
   /// Returns the matching actions, best match first. Among equal matches, enabled actions and those
   /// with shorter paths come first.
   public List<Result> find(String text) {
-    record Ranked(Result result, Query.Match match, boolean isDisabled, int pathLength) {}
+    record Ranked(
+        Result result,
+        Query.Match match,
+        boolean isDisabled,
+        int pathLength,
+        boolean isReordered) {}
     var query = new Query(text);
     return all.stream()
         .flatMap(it ->
             query.match(it).stream()
                 .map(match ->
-                    new Ranked(it, match, !it.action().isEnabled(), Query.words(it.path()).size())))
+                    new Ranked(
+                        it,
+                        match,
+                        !it.action().isEnabled(),
+                        Query.words(it.path()).size(),
+                        !query.hasOrderOf(it))))
         .sorted(
             Comparator.comparing(Ranked::match)
                 .thenComparing(Ranked::isDisabled)
                 .thenComparingInt(Ranked::pathLength)
-                .thenComparing(it -> !query.hasOrderOf(it.result())))
+                .thenComparing(Ranked::isReordered))
         .map(Ranked::result)
         .toList();
   }

@@ -55,6 +55,9 @@ final class Query {
   }
 
   Optional<Match> match(Result result) {
+    if (text.isEmpty()) {
+      return Optional.of(Match.WEAK);
+    }
     var name = words(EXPLANATION.matcher(result.name()).replaceFirst(""));
     if (!name.isEmpty()
         && name.stream().allMatch(word -> typed.stream().anyMatch(it -> fits(it, word)))
@@ -91,7 +94,7 @@ final class Query {
 
   /// Whether the result's name has its words in the typed order, which tells n3 → n1 from n1 → n3.
   boolean hasOrderOf(Result result) {
-    return Collections.indexOfSubList(typed, words(result.name())) >= 0;
+    return typed.isEmpty() || Collections.indexOfSubList(typed, words(result.name())) >= 0;
   }
 
   /// Whether every typed word is in the text, even as part of a word.

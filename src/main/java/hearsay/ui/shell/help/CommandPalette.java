@@ -32,6 +32,7 @@ public final class CommandPalette extends StackPane {
 
   private final Pane window;
   private final @Nullable Node previousFocus;
+  private boolean isListing;
 
   @FXML private TextField commandQuery;
   @FXML private Label commandHint;
@@ -75,15 +76,11 @@ public final class CommandPalette extends StackPane {
       var search = new ActionSearch(actions);
       search.addMenus(unlisted.groups());
       var palette = new CommandPalette(scene, TEXTS.get("palette"));
-      palette.showResults(search);
       unlisted.load(results -> {
         search.addAll(results);
-        var selected = palette.commandResults.getSelectionModel().getSelectedItem();
-        palette.list(search);
-        if (selected != null) {
-          palette.select(palette.commandResults.getItems().indexOf(selected));
-        }
+        palette.listAgain(search);
       });
+      palette.showResults(search);
     }
   }
 
@@ -108,6 +105,7 @@ public final class CommandPalette extends StackPane {
     commandResults.setCellFactory(list -> new ResultCell());
     commandQuery.setOnAction(event -> run(commandResults.getSelectionModel().getSelectedItem()));
     commandQuery.textProperty().subscribe(_ -> list(search));
+    isListing = true;
   }
 
   /// Lists what the query finds. Enter runs a weak match only after the user has selected it.
@@ -120,6 +118,17 @@ public final class CommandPalette extends StackPane {
     commandQuery.setAccessibleHelp(null);
     if (!found.isEmpty() && ActionSearch.isGoodMatch(found.getFirst(), query)) {
       select(0);
+    }
+  }
+
+  /// Adds results that were read after the list was first shown, and keeps the selection.
+  private void listAgain(ActionSearch search) {
+    if (isListing) {
+      var selected = commandResults.getSelectionModel().getSelectedItem();
+      list(search);
+      if (selected != null) {
+        select(commandResults.getItems().indexOf(selected));
+      }
     }
   }
 
@@ -159,6 +168,7 @@ public final class CommandPalette extends StackPane {
       previousFocus.requestFocus();
     }
     window.getChildren().remove(this);
+    isListing = false;
   }
 
   private final class ResultCell extends ListCell<ActionSearch.Result> {

@@ -13,6 +13,7 @@ import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionSearch.Result;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 
@@ -40,13 +41,14 @@ final class LessonSearch {
   }
 
   /// Passes the topics to `found` at once, so that each precedes a lesson with the same title. The
-  /// lessons follow later, on the JavaFX thread.
+  /// lessons follow once they have been read, on the JavaFX thread.
   static void load(Lessons lessons, Consumer<List<Result>> found) {
     found.accept(Course.TOPICS.stream().map(each -> result(each, lessons)).toList());
+    Executor thread = COURSE.isDone() ? Runnable::run : Platform::runLater;
     var _ =
-        COURSE.thenAccept(course ->
-            Platform.runLater(
-                () -> found.accept(course.stream().map(each -> result(each, lessons)).toList())));
+        COURSE.thenAcceptAsync(
+            course -> found.accept(course.stream().map(each -> result(each, lessons)).toList()),
+            thread);
   }
 
   private static Result result(CourseTopic topic, Lessons lessons) {
