@@ -5,6 +5,7 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.model.lesson.Lessons;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,6 +28,9 @@ import javafx.scene.layout.Region;
 final class CourseTabs {
   private static final Texts TEXTS = Texts.of(CourseTabs.class);
 
+  /// About what fits on a small screen.
+  private static final int ROWS_PER_FRAME = 14;
+
   private CourseTabs() {}
 
   static Region create(Lessons lessons, LessonPane.FileActions files) {
@@ -38,10 +42,11 @@ final class CourseTabs {
                     "present",
                     () ->
                         list(
-                            new LectureList(course, files)::rows,
-                            course.scenesProperty(),
-                            course.titlesProperty(),
-                            course.recentFiles())),
+                            growingColumn(
+                                new LectureList(course, files)::rows,
+                                course.scenesProperty(),
+                                course.titlesProperty(),
+                                course.recentFiles()))),
                 tab("study", () -> study(lessons, files))),
             course.tabProperty());
     // The tabs wrap if the panel is too narrow for their names.
@@ -87,7 +92,7 @@ final class CourseTabs {
     // The view also changes with each page of a lesson, while the list is not shown.
     Supplier<List<Node>> rows =
         () -> lessons.viewProperty().get() instanceof Lessons.View.Choice ? list.rows() : List.of();
-    var topics = list(rows, sources);
+    var topics = list(column("lesson-choice", rows, sources));
     // Deferred, because the scroll pane adjusts its own position when its content grows.
     topics
         .getContent()
@@ -120,28 +125,57 @@ final class CourseTabs {
     }
   }
 
-  private static ScrollPane list(Supplier<List<Node>> rows, Observable... sources) {
-    var scrollPane = new ScrollPane(column("lesson-choice", rows, sources));
+  private static ScrollPane list(Pane column) {
+    var scrollPane = new ScrollPane(column);
     scrollPane.setFitToWidth(true);
     scrollPane.getStyleClass().add("lesson-middle");
     return scrollPane;
   }
 
-  /// A rebuilt row takes over the focus of the row that it replaces.
   private static Pane column(String style, Supplier<List<Node>> rows, Observable... sources) {
     var column = FormControls.column(style);
-    Runnable fill =
+    follow(column, () -> fill(column, rows.get()), sources);
+    return column;
+  }
+
+  /// Styling and measuring a row is slow, so a long list gets [#ROWS_PER_FRAME] more rows after
+  /// each layout. The first of them are shown without waiting for the others.
+  private static Pane growingColumn(Supplier<List<Node>> rows, Observable... sources) {
+    var column = FormControls.column("lesson-choice");
+    var all = new ArrayList<Node>();
+    var shown = column.getChildren();
+    column
+        .layoutBoundsProperty()
+        .subscribe((_, _) ->
+            Platform.runLater(() ->
+                shown.addAll(
+                    all.subList(
+                        shown.size(), Math.min(all.size(), shown.size() + ROWS_PER_FRAME)))));
+    follow(
+        column,
         () -> {
-          var focused = column.lookup(":focused");
-          column.getChildren().setAll(rows.get());
-          Optional.ofNullable(focused)
-              .map(it -> column.lookup("#" + it.getId()))
-              .ifPresent(Node::requestFocus);
-        };
+          all.clear();
+          all.addAll(rows.get());
+          int count = shown.size() < ROWS_PER_FRAME ? ROWS_PER_FRAME : all.size();
+          fill(column, all.subList(0, Math.min(all.size(), count)));
+        },
+        sources);
+    return column;
+  }
+
+  private static void follow(Pane column, Runnable fill, Observable... sources) {
     for (var source : sources) {
       source.addListener(_ -> fill.run());
     }
     LocalizedBindings.onLanguageChange(column, fill);
-    return column;
+  }
+
+  /// A rebuilt row takes over the focus of the row that it replaces.
+  private static void fill(Pane column, List<Node> rows) {
+    var focused = column.lookup(":focused");
+    column.getChildren().setAll(rows);
+    Optional.ofNullable(focused)
+        .map(it -> column.lookup("#" + it.getId()))
+        .ifPresent(Node::requestFocus);
   }
 }

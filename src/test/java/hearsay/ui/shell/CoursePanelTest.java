@@ -48,6 +48,17 @@ class CoursePanelTest {
   }
 
   @Test
+  void theListGrowsToTheLastScene() {
+    lab.click("#lessons");
+    var scenes = lab.viewModel().lessons().contents().scenesProperty();
+    lab.until(() -> !scenes.get().isEmpty());
+
+    lab.until(() ->
+        lab.stage().getScene().getRoot().lookupAll(".scene-entry").size()
+            == scenes.get().stream().filter(it -> it.hasConcept()).count());
+  }
+
+  @Test
   void keysOpenARecentFileWithoutPresentingAndThenATopic(@TempDir Path folder) throws IOException {
     var file =
         Files.writeString(folder.resolve("week_1.story"), "title: First week\nscene: Mine\nn1+1");
