@@ -153,6 +153,12 @@ final class TourRobot {
     FxThread.nextPulses();
   }
 
+  void typeWithControl(KeyCode key) {
+    act(input -> input.keyPress(KeyCode.CONTROL));
+    type(key);
+    act(input -> input.keyRelease(KeyCode.CONTROL));
+  }
+
   void moveTo(String id) {
     FxThread.until(() -> "the control '" + id + "' can be clicked", () -> isReady(id));
     var target = FxThread.get(() -> center(node(id)));

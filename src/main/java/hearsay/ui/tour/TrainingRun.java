@@ -6,6 +6,7 @@ import hearsay.ui.model.LabOptions;
 import hearsay.ui.shell.LabApplication;
 import hearsay.ui.shell.LabWindow;
 import java.io.IOException;
+import java.util.List;
 import javafx.scene.input.KeyCode;
 
 /// A script of the actions that a user typically performs first. It runs during packaging to record
@@ -41,6 +42,15 @@ public final class TrainingRun {
       robot.click("node-n1");
       robot.type(KeyCode.PAGE_UP);
       robot.type(KeyCode.END);
+      robot.type(KeyCode.E);
+      for (var toggle : List.of(KeyCode.F2, KeyCode.F2, KeyCode.A, KeyCode.A)) {
+        robot.type(toggle);
+      }
+      robot.typeWithControl(KeyCode.K);
+      robot.type(KeyCode.N);
+      robot.type(KeyCode.ESCAPE);
+      robot.type(KeyCode.F5);
+      robot.type(KeyCode.ESCAPE);
       return window;
     } finally {
       FxThread.run(window::close);
