@@ -20,6 +20,7 @@ final class Film {
   private static final long NEVER = -1;
 
   private final int width;
+  private final int watchedWidth;
   private final int[] before;
   private final int[] latest;
   private final long[] changedNanos;
@@ -31,7 +32,9 @@ final class Film {
   /// @param completeNanos until the content is complete
   record Latency(long firstNanos, long completeNanos) {}
 
-  Film(Picture start) {
+  /// Watches the leftmost `watchedWidth` columns of the picture.
+  Film(Picture start, int watchedWidth) {
+    this.watchedWidth = watchedWidth;
     width = start.width();
     before = start.pixels().clone();
     latest = before.clone();
@@ -44,8 +47,8 @@ final class Film {
     int left = width;
     int right = 0;
     for (int row = 0; row < pixels.length; row += width) {
-      int from = Arrays.mismatch(pixels, row, row + width, latest, row, row + width);
-      for (int x = from < 0 ? width : from; x < width; x++) {
+      int from = Arrays.mismatch(pixels, row, row + watchedWidth, latest, row, row + watchedWidth);
+      for (int x = from < 0 ? watchedWidth : from; x < watchedWidth; x++) {
         if (pixels[row + x] != latest[row + x]) {
           latest[row + x] = pixels[row + x];
           changedNanos[row + x] = atNanos;

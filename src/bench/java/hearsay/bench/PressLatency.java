@@ -59,7 +59,7 @@ record PressLatency(Venue venue) implements Benchmark {
         }
       }
     }
-    return figures;
+    return List.copyOf(figures);
   }
 
   private static boolean hasXvfb() {

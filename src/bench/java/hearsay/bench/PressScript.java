@@ -3,6 +3,7 @@ package hearsay.bench;
 import static hearsay.bench.PressTimer.Sequel.LOADING;
 import static hearsay.bench.PressTimer.Sequel.MOTION;
 import static hearsay.bench.PressTimer.Sequel.NOTHING;
+import static hearsay.bench.PressTimer.Sequel.PAGE;
 
 import java.io.IOException;
 import java.util.List;
@@ -35,8 +36,10 @@ record PressScript(PressTimer window) {
             this::link,
             this::menu,
             // These come last, because they replace the nodes with their own.
-            () -> open("lesson", "a lossy network", "lesson, next page"),
-            () -> open("lecture", "lectures replicas", "lecture, next press"));
+            () -> open("lesson", "a lossy network", PAGE),
+            () -> toggle("lesson, next page", "Next", "Prior", PAGE),
+            () -> open("lecture", "lectures replicas", LOADING),
+            () -> toggle("lecture, next press", "Next", "Prior", NOTHING));
     for (var part : isQuick ? parts.subList(0, 1) : parts) {
       for (int use = 0; use < USES; use++) {
         part.play();
@@ -84,12 +87,10 @@ record PressScript(PressTimer window) {
     window.leave();
   }
 
-  private void open(String name, String query, String next)
+  private void open(String name, String query, PressTimer.Sequel sequel)
       throws IOException, InterruptedException {
     window.press(SEARCH);
     window.type(query);
-    window.timeKeys(name, "Return", LOADING);
-    window.timeKeys(next, "Next", MOTION);
-    window.press("Prior"); // a lesson opens again where it was left
+    window.timeKeys(name, "Return", sequel);
   }
 }

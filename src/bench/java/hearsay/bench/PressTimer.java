@@ -22,8 +22,8 @@ final class PressTimer {
   private static final Duration IDLE_LOOKS = Duration.ofMillis(50);
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
   private static final Duration WARM_UP = Duration.ofSeconds(4);
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(5);
-  private static final Duration STILL_LIMIT = Duration.ofSeconds(20);
+  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(10);
+  private static final Duration STILL_LIMIT = Duration.ofSeconds(40);
 
   /// How long the picture must be still after a press that is not timed.
   private static final Duration BRIEFLY = Duration.ofMillis(300);
@@ -36,6 +36,9 @@ final class PressTimer {
     NOTHING(Duration.ofMillis(500), ANSWER_LIMIT),
     /// Content that is loaded in the background, while the picture stands still.
     LOADING(Duration.ofMillis(1_300), ANSWER_LIMIT),
+    /// A lesson's page, beside a stage that plays its steps. Only the screen's left quarter is
+    /// watched, until the next timed press.
+    PAGE(Duration.ofMillis(1_300), ANSWER_LIMIT),
     /// Messages that move, or counters that tick. The film ends before the first message lands, at
     /// the default delay.
     MOTION(Duration.ofMillis(1_300), Duration.ofMillis(600));
@@ -60,6 +63,8 @@ final class PressTimer {
 
   /// How long the picture must yet be still before a press can be timed.
   private Duration unrest = BRIEFLY;
+
+  private int watchedWidth = VirtualScreen.WIDTH;
 
   /// @param pictures an existing folder for the last picture of each film, or null
   PressTimer(VirtualScreen screen, FakeInput input, @Nullable Path pictures) {
@@ -113,6 +118,7 @@ final class PressTimer {
   private void time(String name, Runnable press, Sequel sequel)
       throws IOException, InterruptedException {
     boolean wasStill = awaitStill();
+    watchedWidth = sequel == Sequel.PAGE ? VirtualScreen.WIDTH / 4 : VirtualScreen.WIDTH;
     var film =
         film(
             press,
@@ -163,7 +169,7 @@ final class PressTimer {
 
   private void answer(Runnable press) throws InterruptedException {
     var _ =
-        film(press, _ -> IDLE_LOOKS, it -> it.hasChanged() || it.isStillFor(Sequel.LOADING.still));
+        film(press, _ -> IDLE_LOOKS, it -> it.hasChanged() || it.isStillFor(ANSWER_LIMIT));
     unrest = BRIEFLY;
     var _ = awaitStill();
     input.focusAt(MIDDLE); // without a window manager, a window that closes keeps the keyboard
@@ -184,7 +190,7 @@ final class PressTimer {
   private Film film(Runnable press, Function<Film, Duration> betweenLooks, Predicate<Film> isOver)
       throws InterruptedException {
     screen.copyTo(picture);
-    var film = new Film(picture);
+    var film = new Film(picture, watchedWidth);
     long began = System.nanoTime();
     press.run();
     while (!isOver.test(film)) {

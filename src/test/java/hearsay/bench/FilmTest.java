@@ -11,7 +11,7 @@ class FilmTest {
   private static final long MILLI = 1_000_000;
 
   private final Picture picture = new Picture(WIDTH, new int[WIDTH * WIDTH]);
-  private final Film film = new Film(picture);
+  private final Film film = new Film(picture, WIDTH);
 
   private void paint(int x, int y, int width, int height, int colour) {
     for (int row = y; row < y + height; row++) {
@@ -48,7 +48,7 @@ class FilmTest {
     for (int frame = 1; frame <= 8; frame++) {
       paint(0, 50, WIDTH, 50, 0);
       paint(10 * frame, 50, 10, 50, 2);
-      film.add(picture, frame * 100 * MILLI);
+      film.add(picture, frame * 100L * MILLI);
     }
 
     assertThat(film.latencyAmidMotion()).contains(new Film.Latency(50 * MILLI, 100 * MILLI));
