@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -179,6 +180,21 @@ class NewcomerTest {
 
     var taken = (JournalEvent.Stepped) last(it -> it instanceof JournalEvent.Stepped).event();
     assertThat(cluster.journal().snapshotAt(taken.begin()).link(new Link("n3", "n1"))).isPresent();
+  }
+
+  @Test
+  @Tag("long")
+  void onRealThreadsATimerAndTheNextStepLinkEachNewcomerOnce() throws IOException {
+    int joins = 12;
+    start(Clusters.settings(2).withSomeDiscovery().withHopNanos(200_000), "gossip push");
+
+    for (int i = 0; i < joins; i++) {
+      StepRunner.start(cluster, (Step) CommandParser.parse("join")).join();
+      take("cut n1-n" + (3 + i));
+    }
+
+    assertThat(cluster.isJoining()).isFalse();
+    assertThat(events(cluster, JournalEvent.TopologyChanged.class)).hasSize(1 + joins);
   }
 
   @Test
