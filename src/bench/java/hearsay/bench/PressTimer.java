@@ -38,7 +38,7 @@ final class PressTimer {
     LOADING(Duration.ofMillis(1_300), ANSWER_LIMIT),
     /// A lesson's page, beside a stage that plays its steps. Only the screen's left quarter is
     /// watched, until the next timed press.
-    PAGE(Duration.ofMillis(1_300), ANSWER_LIMIT),
+    PAGE(Duration.ofMillis(2_500), ANSWER_LIMIT),
     /// Messages that move, or counters that tick. The film ends before the first message lands, at
     /// the default delay.
     MOTION(Duration.ofMillis(1_300), Duration.ofMillis(600));
@@ -168,8 +168,7 @@ final class PressTimer {
   }
 
   private void answer(Runnable press) throws InterruptedException {
-    var _ =
-        film(press, _ -> IDLE_LOOKS, it -> it.hasChanged() || it.isStillFor(ANSWER_LIMIT));
+    var _ = film(press, _ -> IDLE_LOOKS, it -> it.hasChanged() || it.isStillFor(ANSWER_LIMIT));
     unrest = BRIEFLY;
     var _ = awaitStill();
     input.focusAt(MIDDLE); // without a window manager, a window that closes keeps the keyboard
