@@ -408,10 +408,10 @@ public final class GraphView extends Region {
     var count = snapshot.nodes().size();
     // Named messages need no legend, and opened cards need the height.
     notes.setLegendWanted(band == null);
-    var aboveNotes = band == null ? notes.reserveSpace(free, textSize()) : free;
+    places.chooseOpened(free, snapshot);
+    var aboveNotes = band == null || places.opensOnlySelected() ? notes.reserveSpace(free, textSize()) : free;
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
-    places.chooseOpened(snapshot);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();
     // The table would cover the cards of a zoomed graph.
     var showsMerge = model.presentation().get().showsMerge() && camera.viewport().showsAll();

@@ -115,7 +115,7 @@ final class LinkLayer {
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
     var trail = new TrailPainter(palette, plan, treeDisplay.trail());
-    top.drawBase(trail.origins(), trail::paintOrigins);
+    top.drawBase(trail.key(), trail::paintAboveCards);
     pixels.drawBase(
         List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge, registrations, trail),
         surface -> {

@@ -76,12 +76,12 @@ public final class CardPositions {
     this.camera = camera;
   }
 
-  /// Decides how many cards are opened in the camera's area. Call it before the other methods.
-  public void chooseOpened(ClusterSnapshot snapshot) {
+  /// Decides how many cards are opened in an area. Call it before the other methods.
+  public void chooseOpened(Box area, ClusterSnapshot snapshot) {
     var form = CardForm.of(snapshot);
     var isCrowded =
-        isInside() && !OpenedLayout.opensAll(camera.area(), snapshot.nodes().keySet(), form);
-    single = isCrowded ? OpenedLayout.single(camera.area(), form) : null;
+        isInside() && !OpenedLayout.opensAll(area, snapshot.nodes().keySet(), form);
+    single = isCrowded ? OpenedLayout.single(area, form) : null;
   }
 
   /// Whether the *Inside* stage is shown, but has room to open only the selected card.

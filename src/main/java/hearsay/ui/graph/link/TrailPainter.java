@@ -1,5 +1,6 @@
 package hearsay.ui.graph.link;
 
+import hearsay.ui.graph.model.CardSize;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.ui.draw.Argb;
@@ -20,6 +21,11 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
 
   private static final double OPAQUE_ARROWS = 20;
 
+  /// The most arrows that show through cards, and their opacity there.
+  private static final int MAX_PASSING = 30;
+
+  private static final double PASSING_OPACITY = 0.3;
+
   /// The width of the first hop, in pixels.
   private double trunk() {
     return Math.clamp(plan.metrics().height() / 12, 2.5, 5);
@@ -27,16 +33,25 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
 
   /// Paints the arrows, which belong under the cards.
   public void paintHops(Surface surface) {
+    forEachArrow((route, width, argb) -> paintArrow(surface, route, width, argb), Integer.MAX_VALUE);
+  }
+
+  private interface ArrowPainter {
+    void paint(Route route, double width, int argb);
+  }
+
+  /// Visits the arrows from the twigs to the trunk, but none that is deeper than the first `most`.
+  private void forEachArrow(ArrowPainter painter, int most) {
     var hops = trail.hops();
     int reached = hops.size(); // the number of hops that are no deeper than this one
     for (int i = hops.size() - 1; i >= 0; i--) {
       var hop = hops.get(i);
       reached = hop.depth() < hops.get(reached - 1).depth() ? i + 1 : reached;
       var route = plan.route(hop.link());
-      if (route != null && route.length() >= 1) {
+      if (reached <= most && route != null && route.length() >= 1) {
         double width = trunk() * Math.min(1, Math.sqrt(BOLD_ARROWS / reached));
         double opacity = Math.clamp(OPAQUE_ARROWS / reached, 0.25, 1);
-        paintArrow(surface, route, Math.max(1, width), Argb.faded(colour(hop.colour()), opacity));
+        painter.paint(route, Math.max(1, width), Argb.faded(colour(hop.colour()), opacity));
       }
     }
   }
@@ -47,17 +62,22 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
     var neck = shaft.end();
     var tip = route.end();
     shaft.draw(surface, width, argb);
+    surface.disc(route.start().x(), route.start().y(), 3 + width, argb);
     surface.arrowhead(
         neck.x(), neck.y(), tip.x() - neck.x(), tip.y() - neck.y(), 0.42 * head, argb);
   }
 
-  /// Returns a value that is equal for as long as [#paintOrigins] draws the same.
-  public Object origins() {
-    return trail.origins().isEmpty() ? List.of() : List.of(palette, plan, trail.origins());
+  /// Returns a value that is equal for as long as [#paintAboveCards] draws the same.
+  public Object key() {
+    return trail.equals(Trail.NONE) ? List.of() : this;
   }
 
-  /// Marks the origins, which belongs above the cards.
-  public void paintOrigins(Surface surface) {
+  /// Marks the origins, and lets the bold arrows show through the tiny cards that they only pass, which
+  /// would otherwise seem to be their senders.
+  public void paintAboveCards(Surface surface) {
+    forEachArrow(
+        (route, width, argb) -> route.draw(surface, width, Argb.faded(argb, PASSING_OPACITY)),
+        plan.metrics().size() == CardSize.TINY ? MAX_PASSING : 0);
     for (var origin : trail.origins()) {
       var card = plan.find(origin.node());
       if (card != null) {

@@ -158,7 +158,7 @@ class InsidePositionsTest {
   private CardPlan shown(GraphWorld world, Box area, boolean isJump, long nanos) {
     var now = world.snapshot();
     camera.fit(area, world.names.size());
-    positions.chooseOpened(now);
+    positions.chooseOpened(area, now);
     return positions.at(
         new ShownMoment(now, now, List.of(), isJump, true, 0, 0), now, TEXT, 0, nanos);
   }
