@@ -96,6 +96,7 @@ final class StepPhrases {
           Map.entry("Rule: operations, causal order", "rule operations causal"),
           Map.entry("Alle verbinden", "heal everything"),
           Map.entry("Knoten hinzufügen", "join"),
+          Map.entry("Neuer Knoten", "join"),
           Map.entry("n4-n5 wieder verbinden", "heal n4-n5"),
           Map.entry("Nur n1→n2 trennen", "cut n1->n2"),
           Map.entry("Nur n1→n2 wieder verbinden", "heal n1->n2"),
