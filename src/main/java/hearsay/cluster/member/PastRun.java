@@ -238,10 +238,9 @@ public final class PastRun {
 
   /// Returns the log of a node of a cluster that has logs.
   PastLog log(NodeSnapshot node) {
-    var state = node.state().asCounter();
     return PastLog.of(
         node,
-        starts.get(node.name()) instanceof CounterState start ? start : state,
+        starts.getOrDefault(node.name(), node.state()),
         records.getOrDefault(node.name(), List.of()));
   }
 

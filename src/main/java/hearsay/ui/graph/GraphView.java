@@ -409,7 +409,8 @@ public final class GraphView extends Region {
     // Named messages need no legend, and opened cards need the height.
     notes.setLegendWanted(band == null);
     places.chooseOpened(free, snapshot);
-    var aboveNotes = band == null || places.opensOnlySelected() ? notes.reserveSpace(free, textSize()) : free;
+    var aboveNotes =
+        band == null || places.opensOnlySelected() ? notes.reserveSpace(free, textSize()) : free;
     var area = ViewportPane.reserveSpace(free, aboveNotes, count, textSize().cards().smallest());
     camera.fit(area, count);
     var isMotionReduced = model.appearance().reducedMotionProperty().get();

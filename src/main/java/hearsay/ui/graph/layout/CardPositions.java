@@ -79,8 +79,7 @@ public final class CardPositions {
   /// Decides how many cards are opened in an area. Call it before the other methods.
   public void chooseOpened(Box area, ClusterSnapshot snapshot) {
     var form = CardForm.of(snapshot);
-    var isCrowded =
-        isInside() && !OpenedLayout.opensAll(area, snapshot.nodes().keySet(), form);
+    var isCrowded = isInside() && !OpenedLayout.opensAll(area, snapshot.nodes().keySet(), form);
     single = isCrowded ? OpenedLayout.single(area, form) : null;
   }
 

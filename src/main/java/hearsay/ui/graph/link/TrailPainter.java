@@ -1,6 +1,5 @@
 package hearsay.ui.graph.link;
 
-import hearsay.ui.graph.model.CardSize;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.NodeNames;
 import hearsay.ui.draw.Argb;
@@ -9,6 +8,7 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.Trail;
 import java.util.List;
 
@@ -33,7 +33,8 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
 
   /// Paints the arrows, which belong under the cards.
   public void paintHops(Surface surface) {
-    forEachArrow((route, width, argb) -> paintArrow(surface, route, width, argb), Integer.MAX_VALUE);
+    forEachArrow(
+        (route, width, argb) -> paintArrow(surface, route, width, argb), Integer.MAX_VALUE);
   }
 
   private interface ArrowPainter {
@@ -72,8 +73,8 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
     return trail.equals(Trail.NONE) ? List.of() : this;
   }
 
-  /// Marks the origins, and lets the bold arrows show through the tiny cards that they only pass, which
-  /// would otherwise seem to be their senders.
+  /// Marks the origins, and lets the bold arrows show through the tiny cards that they only pass,
+  /// which would otherwise seem to be their senders.
   public void paintAboveCards(Surface surface) {
     forEachArrow(
         (route, width, argb) -> route.draw(surface, width, Argb.faded(argb, PASSING_OPACITY)),

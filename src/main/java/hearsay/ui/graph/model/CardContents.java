@@ -8,7 +8,6 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
-import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
@@ -100,7 +99,7 @@ public final class CardContents {
   /// Returns a counter's entries if they are few, and else a bar of the updates that others lack.
   private CardContent brief(ReplicaState state, List<Slice> slices) {
     var row =
-        state instanceof PnCounter counter && counter.size() <= Replicas.MAX_ROW_ENTRIES
+        state.rule().isStateBasedCounter() && state.history().size() <= Replicas.MAX_ROW_ENTRIES
             ? new Row(
                 Kind.ENTRIES, "", "", replicas.entries(state).stream().map(Entry::cell).toList())
             : Slice.progress(slices);
