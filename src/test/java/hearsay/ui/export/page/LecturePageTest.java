@@ -16,8 +16,6 @@ import hearsay.journal.verdict.Settling;
 import hearsay.story.Lecture;
 import hearsay.story.StoryFile;
 import hearsay.ui.graph.model.CallArrow;
-import hearsay.ui.graph.model.Shade;
-import hearsay.ui.graph.model.Shades;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.gossip.ShownCurve;
@@ -31,7 +29,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -168,19 +165,11 @@ class LecturePageTest {
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
     var lag = Lag.of(now).withSides();
-    // The discs of a large cluster name the round in which they heard.
-    var shades =
-        nodes.size() > 12
-            ? new Shades().at(model.timeline().journal(), now)
-            : Map.<String, Shade>of();
     return new Shown(
         words,
         words.isEmpty() ? status(model) : List.of(),
         nodes.stream()
-            .map(it ->
-                shades.containsKey(it)
-                    ? "r" + shades.get(it).round()
-                    : now.node(it).orElseThrow().isDown() ? "" : value(now.node(it).orElseThrow()))
+            .map(it -> now.node(it).orElseThrow().isDown() ? "" : value(now.node(it).orElseThrow()))
             .toList(),
         nodes.stream().filter(it -> lag.onSideOf(it).isBehind(it)).map(now.names()::name).toList(),
         now.waiting().size(),
