@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
+import javafx.scene.Node;
 import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Labeled;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 
@@ -63,7 +65,8 @@ record ToolbarFit(
       }
       header.applyCss();
       changing.forEach((control, texts) -> reserve(control, texts.get()));
-      double share = header.getWidth() / header.prefWidth(-1);
+      double needed = Math.max(header.prefWidth(-1), toolbar.prefWidth(-1) + hiddenWidth(toolbar));
+      double share = header.getWidth() / needed;
       if (share >= 1) {
         return true;
       }
@@ -71,6 +74,20 @@ record ToolbarFit(
       pixels = Math.min(pixels - 1, Math.max(smallest, (int) Math.ceil(pixels * share)));
     }
     return false;
+  }
+
+  /// Hidden controls count, or the others would grow and move when a lesson hides some.
+  private static double hiddenWidth(Node node) {
+    if (!(node instanceof HBox row)) {
+      return 0;
+    }
+    return row.getChildren().stream()
+        .mapToDouble(it ->
+            it.isManaged()
+                ? hiddenWidth(it)
+                : row.snapSizeX(Math.max(it.minWidth(-1), it.prefWidth(-1)))
+                    + row.snapSpaceX(row.getSpacing()))
+        .sum();
   }
 
   private static void reserve(Labeled control, Stream<String> texts) {
