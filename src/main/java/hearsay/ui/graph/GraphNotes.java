@@ -1,6 +1,5 @@
 package hearsay.ui.graph;
 
-import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -100,8 +99,11 @@ final class GraphNotes extends HBox {
       Trail trail,
       FlightTable flights,
       boolean isTreeShown,
-      ProcessNames names) {
-    hasNote = isTreeShown || links.hidesIdle() || flights.omitted() > 0;
+      ClusterSnapshot now) {
+    var names = now.names();
+    // The legend of gossip in rounds needs the whole line.
+    boolean tellsOfIdle = links.hidesIdle() && !now.rounds().isOn();
+    hasNote = isTreeShown || tellsOfIdle || flights.omitted() > 0;
     chooseContent();
     if (!hasNote) {
       return;

@@ -361,7 +361,7 @@ public final class GraphView extends Region {
         treeDisplay.trail(),
         messages.flights(),
         isTreeShown,
-        now.snapshot().names());
+        now.snapshot());
   }
 
   private void showLegend() {

@@ -69,6 +69,13 @@ class RaceOnScreenTest {
             && fill(graphs().getLast()).equals(colour(GossipStyle.PULL)));
   }
 
+  @Test
+  void noNoteOnHiddenLinksTakesTheRoomOfTheLegend() {
+    lab.until(() -> lab.isShown(".legend-shades"));
+
+    assertThat(lab.onFx(() -> lab.isShown("#links-shown"))).isFalse();
+  }
+
   private Optional<RaceResult> result() {
     return lab.viewModel().races().resultProperty().get();
   }
