@@ -83,7 +83,7 @@ final class BroadcastTreeDisplay {
     return presentation.hides(Concealed.STATE) ? List.of() : CallArrow.of(snapshot);
   }
 
-  /// Whether the way of the news is drawn, because the links alone do not show it.
+  /// Whether the [Trail] is drawn, because the links alone do not show how an update spread.
   boolean hasTrail(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
     return (plan.metrics().size() == CardSize.TINY || drawn.isCrowded())
         && !isMergeShown

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The static layer behind the messages: the sides of a partition, links, the trail of the news,
-/// the calls of a gossip round, and a newcomer's line to the discovery server. JavaFX thread only.
+/// The static layer behind the messages: the sides of a partition, links, the paths of updates, the
+/// calls of a gossip round, and a newcomer's line to the discovery server. JavaFX thread only.
 final class LinkLayer {
   private final PixelLayer pixels;
   private final PixelLayer top;

@@ -84,7 +84,8 @@ public final class MessagePainter {
     stamp.draw(surface, at.x(), at.y());
   }
 
-  /// Draws the way that each message with news has come, where links are otherwise faint or hidden.
+  /// Draws a line from the sender to each message that lands, for graphs with faint or hidden
+  /// links.
   void paintActiveLinks(Surface surface, FlightTable flights, long clusterNanos) {
     for (var dot = 0; dot < flights.size(); dot++) {
       double fraction = flights.fraction(dot, clusterNanos);

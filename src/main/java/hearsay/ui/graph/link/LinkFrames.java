@@ -125,7 +125,7 @@ public final class LinkFrames {
         == 0;
   }
 
-  /// Returns the links of a crowd that are cut, have carried news, or are emphasised.
+  /// Returns the links of a large cluster that are cut, have carried an update, or are emphasised.
   private static Set<Link> worthDrawing(
       ClusterSnapshot snapshot, CardPlan plan, Emphasis emphasis) {
     // A mesh's links say nothing, and would drown the calls of a round.

@@ -41,7 +41,8 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
     void paint(Route route, double width, int argb);
   }
 
-  /// Visits the arrows from the twigs to the trunk, but none that is deeper than the first `most`.
+  /// Visits the arrows, deepest first. It skips a depth if more than `most` arrows lie at or above
+  /// it.
   private void forEachArrow(ArrowPainter painter, int most) {
     var hops = trail.hops();
     int reached = hops.size(); // the number of hops that are no deeper than this one

@@ -7,7 +7,8 @@ import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Link;
 import java.util.List;
 
-/// Who has told whom since the latest step began. A crowd shows it in place of its idle links.
+/// The paths along which updates have spread since the latest step began. A large cluster draws
+/// them instead of its idle links.
 ///
 /// @param origins the nodes that have made an update
 /// @param hops the last message that has changed each node, those nearest to an origin first

@@ -27,7 +27,8 @@ public final class MessageFilter {
   /// all its messages.
   private static final int MAX_REPLAYED = 1_000;
 
-  /// In a larger cluster, routine messages would hide the news, so they are drawn only on request.
+  /// In a larger cluster, routine messages would hide the updates, so they are drawn only on
+  /// request.
   private static final int MAX_NODES = 12;
 
   /// Which routine messages are wanted.
