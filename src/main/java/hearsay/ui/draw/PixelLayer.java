@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// one image, because blending large images in JavaFX is slower than copying their pixels.
 public final class PixelLayer extends Region {
   private final TextSprites sprites = new TextSprites();
-  private PixelSurface base = new PixelSurface(1, 1, 1);
-  private PixelSurface surface = new PixelSurface(1, 1, 1);
+  private PixelSurface base = new PixelSurface(1, 1, 1, sprites);
+  private PixelSurface surface = new PixelSurface(1, 1, 1, sprites);
   private Consumer<Surface> basePainter = any -> {};
   private Consumer<Surface> painter = any -> {};
   private List<PixelTile> tiles = List.of();
@@ -46,8 +46,8 @@ public final class PixelLayer extends Region {
       return;
     }
     resize(width, height);
-    base = new PixelSurface(width, height, scale, sprites);
-    surface = new PixelSurface(width, height, scale, sprites);
+    base = base.resized(width, height, scale);
+    surface = surface.resized(width, height, scale);
     tiles = PixelTile.over(surface);
     // If many children change, JavaFX redraws their whole parent; a group has the tightest bounds.
     var group = new Group(tiles.stream().<Node>map(PixelTile::view).toList());
@@ -56,7 +56,10 @@ public final class PixelLayer extends Region {
     isBaseNew = true;
     baseKey = null;
     if (cover != null) {
-      cover = null;
+      cover =
+          new Cover(
+              cover.overlay().resized(width, height, scale),
+              cover.composed().resized(width, height, scale));
       drawCover(coverPainter);
     }
   }

@@ -29,12 +29,28 @@ public final class PixelSurface implements Surface {
   }
 
   PixelSurface(double width, double height, double scale, TextSprites sprites) {
+    this(width, height, scale, sprites, new int[0]);
+  }
+
+  private PixelSurface(
+      double width, double height, double scale, TextSprites sprites, int[] spare) {
     this.sprites = sprites;
     this.width = Math.max(1, (int) Math.ceil(width * scale));
     this.height = Math.max(1, (int) Math.ceil(height * scale));
     this.scale = scale;
-    this.pixels = new int[this.width * this.height];
-    this.dirtyRuns = new DirtyRuns(pixels.length);
+    this.pixels = spare.length < size() ? new int[size()] : spare;
+    this.dirtyRuns = new DirtyRuns(size());
+  }
+
+  /// Returns an empty surface of another size, which replaces this one. It takes over the pixel
+  /// array if that is large enough, because new memory is slow to touch.
+  PixelSurface resized(double newWidth, double newHeight, double newScale) {
+    clear();
+    return new PixelSurface(newWidth, newHeight, newScale, sprites, pixels);
+  }
+
+  private int size() {
+    return width * height;
   }
 
   /// The width in physical pixels.
@@ -61,13 +77,13 @@ public final class PixelSurface implements Surface {
   }
 
   public void clear() {
-    Arrays.fill(pixels, 0);
+    Arrays.fill(pixels, 0, size(), 0);
     dirtyRuns.markAllDirty();
   }
 
   /// Copies all pixels from a surface of the same size.
   void copy(PixelSurface other) {
-    System.arraycopy(other.pixels, 0, pixels, 0, pixels.length);
+    System.arraycopy(other.pixels, 0, pixels, 0, size());
     dirtyRuns.markAllDirty();
   }
 
@@ -82,7 +98,7 @@ public final class PixelSurface implements Surface {
   void compose(PixelSurface below, PixelSurface above) {
     dirtyRuns.copy(below.dirtyRuns);
     dirtyRuns.forEach((from, to) -> {
-      var end = Math.min(to, pixels.length);
+      var end = Math.min(to, size());
       if (above.dirtyRuns.isPainted(from)) {
         for (var i = from; i < end; i++) {
           pixels[i] = over(above.pixels[i], below.pixels[i]);

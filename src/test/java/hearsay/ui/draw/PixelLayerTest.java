@@ -2,6 +2,7 @@ package hearsay.ui.draw;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.Random;
 import java.util.stream.IntStream;
 import javafx.geometry.Rectangle2D;
@@ -10,6 +11,7 @@ import javafx.scene.image.PixelFormat;
 import javafx.scene.paint.Color;
 import javafx.scene.transform.Scale;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,30 @@ class PixelLayerTest {
                   .count())
           .as("wrong pixels in picture %d", picture)
           .isZero();
+    }
+  }
+
+  @Test
+  void resizedLayerShowsNothingOfItsEarlierSizes() {
+    var layer = new PixelLayer();
+    for (int width : new int[] {WIDTH, 150, 333, 90, WIDTH + 50}) {
+      var fresh = new PixelSurface(width, HEIGHT, 1);
+      fresh.disc(width / 2.0, 100, 40, 0xFF000000);
+
+      var shown =
+          WaitForAsyncUtils.waitForAsyncFx(
+              60_000,
+              () -> {
+                layer.fit(width, HEIGHT, 1);
+                layer.drawCover(above -> above.disc(width / 2.0, 100, 40, 0xFF000000));
+                layer.draw(_ -> {});
+                var picture = pixels(layer, fresh);
+                layer.drawBase(base -> scribble(base, 3));
+                layer.draw(surface -> scribble(surface, 7));
+                return picture;
+              });
+
+      assertThat(Arrays.mismatch(shown, fresh.pixels())).as("at width %d", width).isEqualTo(-1);
     }
   }
 
