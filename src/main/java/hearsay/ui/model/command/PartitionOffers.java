@@ -52,22 +52,23 @@ public final class PartitionOffers {
               "partition.halves.lesson",
               NodeNames.list(wanted.getFirst()),
               NodeNames.list(wanted.getLast()));
-      return new PartitionOffer(name, Partitions.between(wanted, links(), name));
+      return new PartitionOffer(name, () -> Partitions.between(wanted, links(), name));
     }
     return new PartitionOffer(
-        TEXTS.get("partition.halves"), Partitions.halves(leftToRight(), links()));
+        TEXTS.get("partition.halves"), () -> Partitions.halves(leftToRight(), links()));
   }
 
   public PartitionOffer oneWay() {
     return new PartitionOffer(
-        TEXTS.get("partition.one_way"), Partitions.oneWay(leftToRight(), links()));
+        TEXTS.get("partition.one_way"), () -> Partitions.oneWay(leftToRight(), links()));
   }
 
   /// Returns a new random partition on every call.
   public PartitionOffer random() {
-    seed++;
-    var cut = Partitions.random(byAngle(), links(), seed);
-    return new PartitionOffer(TEXTS.get("partition.random"), cut.inOrderOf(leftToRight()));
+    long drawn = ++seed;
+    return new PartitionOffer(
+        TEXTS.get("partition.random"),
+        () -> Partitions.random(byAngle(), links(), drawn).inOrderOf(leftToRight()));
   }
 
   public List<PartitionOffer> isolations() {
@@ -76,7 +77,7 @@ public final class PartitionOffers {
         .map(node ->
             new PartitionOffer(
                 snapshot.get().names().name(snapshot.get().displayName(node)),
-                Partitions.isolate(node, links())))
+                () -> Partitions.isolate(node, links())))
         .toList();
   }
 

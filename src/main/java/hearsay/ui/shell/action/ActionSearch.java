@@ -4,6 +4,7 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.ResourceBundle;
 
@@ -84,6 +85,7 @@ public final class ActionSearch {
         int pathLength,
         boolean isReordered) {}
     var query = new Query(text);
+    var pathLengths = new HashMap<String, Integer>();
     return all.stream()
         .flatMap(it ->
             query.match(it).stream()
@@ -92,7 +94,7 @@ public final class ActionSearch {
                         it,
                         match,
                         !it.action().isEnabled(),
-                        Query.words(it.path()).size(),
+                        pathLengths.computeIfAbsent(it.path(), path -> Query.words(path).size()),
                         !query.hasOrderOf(it))))
         .sorted(
             Comparator.comparing(Ranked::match)

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.stage.Stage;
 
@@ -109,13 +108,13 @@ record NetworkMenu(
   private List<Action> partitions() {
     var offers = lab.partitions();
     return List.of(
-        partition(offers::halves),
-        partition(offers::oneWay).enabledIf(() -> cluster.can(Capability.FAULTS)),
-        partition(offers::random));
+        partition(offers.halves()),
+        partition(offers.oneWay()).enabledIf(() -> cluster.can(Capability.FAULTS)),
+        partition(offers.random()));
   }
 
-  private Action partition(Supplier<PartitionOffer> offer) {
-    return Action.named(offer.get().name(), () -> lab.links().apply(offer.get().cut()));
+  private Action partition(PartitionOffer offer) {
+    return Action.named(offer.name(), () -> lab.links().apply(offer.cut()));
   }
 
   private ActionGroup perLink(String key, boolean isCut, Consumer<Link> handler) {

@@ -116,7 +116,8 @@ public final class PartitionController {
     clearPreview();
     root.getChildren().setAll(offers);
     if (isOpen) {
-      refreshOffers();
+      offer(halves, partitions.halves());
+      offer(oneWay, partitions.oneWay());
       offer(random, partitions.random());
       isolations.getChildren().setAll(isolationButtons(partitions));
       fitIsolations();
@@ -167,7 +168,7 @@ public final class PartitionController {
 
   private static void offer(Button button, PartitionOffer offer) {
     button.setText(offer.name());
-    button.setUserData(offer.cut());
+    button.setUserData(offer);
   }
 
   private void installHandlers(Button button) {
@@ -187,16 +188,9 @@ public final class PartitionController {
         });
   }
 
-  /// Recomputes which links each menu item cuts, because nodes can move while the menu is open.
-  private void refreshOffers() {
-    offer(halves, partitions.halves());
-    offer(oneWay, partitions.oneWay());
-  }
-
   private void preview(Button button) {
-    refreshOffers();
-    if (button.getUserData() instanceof Cut cut) {
-      preview(cut);
+    if (button.getUserData() instanceof PartitionOffer offer) {
+      preview(offer.cut());
     } else {
       clearPreview();
     }
@@ -213,10 +207,9 @@ public final class PartitionController {
   }
 
   private void choose(Button button) {
-    refreshOffers();
     panels.partitionShownProperty().set(false);
-    if (button.getUserData() instanceof Cut cut) {
-      links.apply(cut);
+    if (button.getUserData() instanceof PartitionOffer offer) {
+      links.apply(offer.cut());
     }
   }
 }
