@@ -163,6 +163,8 @@ public final class BarController {
     Stream.of(
             header.widthProperty(),
             appearance.projectorProperty(),
+            appearance.presenting(),
+            appearance.controlsShownProperty(),
             appearance.scaleProperty(),
             appearance.windowScaleProperty(),
             rule.textProperty(),

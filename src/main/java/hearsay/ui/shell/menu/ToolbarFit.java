@@ -38,7 +38,11 @@ record ToolbarFit(
   /// The toolbar's height at the full font size. It stays, so that a smaller font moves no card.
   private static final double HEIGHT_EM = 3.15;
 
+  /// Does nothing while presenting hides the rows, because fitting is slow.
   void fit() {
+    if (appearance.presenting().get() && !appearance.controlsShownProperty().get()) {
+      return;
+    }
     int full = (int) (basePixels() * appearance.scaleProperty().get());
     toolbar.setPrefHeight(Math.rint(full * HEIGHT_EM));
     if (!shrink(full, (int) Math.ceil(full * FOLD_BELOW), false)) {

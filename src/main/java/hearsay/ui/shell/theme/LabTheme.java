@@ -7,7 +7,6 @@ import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.BundledFonts;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.settings.Appearance;
-import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -51,7 +50,6 @@ public record LabTheme(Appearance appearance, Parent root) {
             appearance.accentProperty(),
             appearance.projectorProperty(),
             appearance.presenting(),
-            appearance.levelProperty(),
             appearance.textSize())
         .forEach(cause -> Visibility.whileShown(theme.root(), cause).subscribe(_ -> theme.apply()));
   }
@@ -61,7 +59,6 @@ public record LabTheme(Appearance appearance, Parent root) {
     setStyleClass("dark", appearance.darkProperty().get());
     setStyleClass("projector", appearance.projectorProperty().get());
     setStyleClass("presenting", appearance.presenting().get());
-    setStyleClass("lecture", appearance.levelProperty().get() == DetailLevel.LECTURE);
     root.setStyle(
         "-fx-font-size: "
             + appearance.textSize().get()
