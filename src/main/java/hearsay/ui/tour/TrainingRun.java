@@ -49,6 +49,8 @@ public final class TrainingRun {
       robot.typeWithControl(KeyCode.K);
       robot.type(KeyCode.N);
       robot.type(KeyCode.ESCAPE);
+      robot.typeWithControl(KeyCode.E);
+      robot.type(KeyCode.ESCAPE);
       robot.type(KeyCode.F5);
       robot.type(KeyCode.ESCAPE);
       return window;
