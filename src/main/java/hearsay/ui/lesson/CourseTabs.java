@@ -5,7 +5,6 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.model.lesson.Lessons;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,9 +27,6 @@ import javafx.scene.layout.Region;
 final class CourseTabs {
   private static final Texts TEXTS = Texts.of(CourseTabs.class);
 
-  /// About what fits on a small screen.
-  private static final int ROWS_PER_FRAME = 14;
-
   private CourseTabs() {}
 
   static Region create(Lessons lessons, LessonPane.FileActions files) {
@@ -42,7 +38,8 @@ final class CourseTabs {
                     "present",
                     () ->
                         list(
-                            growingColumn(
+                            column(
+                                "lesson-choice",
                                 new LectureList(course, files)::rows,
                                 course.scenesProperty(),
                                 course.titlesProperty(),
@@ -87,6 +84,7 @@ final class CourseTabs {
       lessons.study().planProperty(),
       lessons.study().workProperty(),
       lessons.viewProperty(),
+      lessons.contents().lessonsProperty(),
       list.showsMore()
     };
     // The view also changes with each page of a lesson, while the list is not shown.
@@ -105,6 +103,11 @@ final class CourseTabs {
     var footer = column("study-footer", () -> List.of(list.footer()));
     isListed.subscribe((_, _) -> footer.getChildren().setAll(list.footer()));
     panel.setBottom(footer);
+    isListed.subscribe(isShown -> {
+      if (isShown) {
+        lessons.contents().loadLessons(_ -> {});
+      }
+    });
     return panel;
   }
 
@@ -135,31 +138,6 @@ final class CourseTabs {
   private static Pane column(String style, Supplier<List<Node>> rows, Observable... sources) {
     var column = FormControls.column(style);
     follow(column, () -> fill(column, rows.get()), sources);
-    return column;
-  }
-
-  /// Styling and measuring a row is slow, so a long list gets [#ROWS_PER_FRAME] more rows after
-  /// each layout. The first of them are shown without waiting for the others.
-  private static Pane growingColumn(Supplier<List<Node>> rows, Observable... sources) {
-    var column = FormControls.column("lesson-choice");
-    var all = new ArrayList<Node>();
-    var shown = column.getChildren();
-    column
-        .layoutBoundsProperty()
-        .subscribe((_, _) ->
-            Platform.runLater(() ->
-                shown.addAll(
-                    all.subList(
-                        shown.size(), Math.min(all.size(), shown.size() + ROWS_PER_FRAME)))));
-    follow(
-        column,
-        () -> {
-          all.clear();
-          all.addAll(rows.get());
-          int count = shown.size() < ROWS_PER_FRAME ? ROWS_PER_FRAME : all.size();
-          fill(column, all.subList(0, Math.min(all.size(), count)));
-        },
-        sources);
     return column;
   }
 

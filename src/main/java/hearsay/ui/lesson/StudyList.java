@@ -160,9 +160,8 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
   }
 
   private Optional<Lesson> loaded(String id) {
-    return lessons.viewProperty().get() instanceof Lessons.View.Choice(var known)
-        ? known.stream().filter(it -> it.id().equals(id)).findFirst()
-        : Optional.empty();
+    var known = lessons.contents().lessonsProperty().get();
+    return known.stream().filter(it -> it.id().equals(id)).findFirst();
   }
 
   private void addMore(List<Node> rows) {

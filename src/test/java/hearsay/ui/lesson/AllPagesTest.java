@@ -84,13 +84,11 @@ class AllPagesTest {
     });
     until(() ->
         window.stage().getScene().getHeight() == height
-            && lessons.viewProperty().get() instanceof View.Choice(var all)
-            && !all.isEmpty());
-    var choice = (View.Choice) lessons.viewProperty().get();
+            && !lessons.contents().lessonsProperty().get().isEmpty());
 
     for (var language : Language.ALL) {
       speak(language);
-      for (var lesson : choice.lessons()) {
+      for (var lesson : lessons.contents().lessonsProperty().get()) {
         assertThat(onFx(() -> problems(lesson))).as("%s: %s", language, lesson.id()).isEmpty();
       }
     }

@@ -32,9 +32,7 @@ class LessonFooterTest {
   @BeforeEach
   void openPane() {
     lab.run(() -> lab.viewModel().lessons().choose());
-    lab.until(() ->
-        lab.viewModel().lessons().viewProperty().get() instanceof View.Choice(var all)
-            && !all.isEmpty());
+    lab.until(() -> !lab.viewModel().lessons().contents().lessonsProperty().get().isEmpty());
   }
 
   @Test

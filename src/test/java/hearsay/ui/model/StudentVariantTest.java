@@ -10,7 +10,6 @@ import hearsay.teach.lesson.grade.StudentSeed;
 import hearsay.ui.model.lesson.Lessons;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class StudentVariantTest {
   @Test
-  void seedReachesTheRecordingAndTheLessonList(@TempDir Path directory) throws Exception {
+  void seedReachesTheRecording(@TempDir Path directory) throws Exception {
     long seed = StudentSeed.of("Işık");
     var library = LessonLibrary.open();
     var lesson = library.find("one-click", seed).orElseThrow().lesson().orElseThrow();
@@ -35,16 +34,11 @@ class StudentVariantTest {
       lab.until(() -> view.get() instanceof Lessons.View.Playing);
       lab.model().sessions().save(directory.resolve("upload"), saved::add);
       lab.until(() -> !saved.isEmpty());
-      lab.model().lessons().choose();
-      lab.until(() -> !view.get().equals(new Lessons.View.Choice(List.of())));
 
       assertThat(StudentSeed.labelOf(SessionFile.read(saved.getFirst(), _ -> {})))
           .isEqualTo("Işık");
       assertThat(LessonStamp.in(SessionFile.read(saved.getFirst(), _ -> {})))
           .contains(LessonStamp.of(lesson, seed));
-      assertThat(((Lessons.View.Choice) view.get()).lessons())
-          .allMatch(each ->
-              library.find(each.id(), seed).orElseThrow().lesson().orElseThrow().equals(each));
     }
   }
 }

@@ -69,8 +69,8 @@ class LessonOnScreenTest {
     lab.until(() -> lab.isShown("#try-replicas"));
     lab.run(() -> ((ButtonBase) lab.node("#studyMore")).fire());
     lab.until(() -> lab.isShown("#lesson-same-version"));
-    var choice = (View.Choice) lab.onFx(() -> lab.viewModel().lessons().viewProperty().get());
-    var listed = choice.lessons().getLast();
+    var listed =
+        lab.onFx(() -> lab.viewModel().lessons().contents().lessonsProperty().get().getLast());
     assertThat(lab.node("#lesson-" + listed.id()).getAccessibleText())
         .as("its summary, and not what is to be predicted")
         .contains(Course.summary(listed.id()))

@@ -1,5 +1,6 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.teach.lesson.Lesson;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.work.StudentWork;
 import java.nio.file.Path;
@@ -12,8 +13,8 @@ import javafx.beans.property.ReadOnlyObjectWrapper;
 import javafx.beans.property.SimpleIntegerProperty;
 import javafx.collections.ObservableList;
 
-/// View model of the course panel: its selected tab, and what it lists besides the [Lessons].
-/// Application thread only.
+/// View model of the course panel: its selected tab, and what it and the search list. Application
+/// thread only.
 public final class CourseContents {
   public static final int PRESENT_TAB = 0;
   public static final int STUDY_TAB = 1;
@@ -24,8 +25,8 @@ public final class CourseContents {
   private final UserActivity activity;
   private final LessonLoader loader;
   private final IntegerProperty tab = new SimpleIntegerProperty(PRESENT_TAB);
-  private final ReadOnlyObjectWrapper<List<LectureScene>> scenes =
-      new ReadOnlyObjectWrapper<>(List.of());
+  private final LazyList<LectureScene> scenes;
+  private final LazyList<Lesson> lessons;
 
   private final ReadOnlyObjectWrapper<Map<Path, String>> titles =
       new ReadOnlyObjectWrapper<>(Map.of());
@@ -33,6 +34,8 @@ public final class CourseContents {
   CourseContents(UserActivity activity, StudentWork work, LessonLoader loader) {
     this.activity = activity;
     this.loader = loader;
+    scenes = new LazyList<>(loader::loadScenes);
+    lessons = new LazyList<>(loader::loadBuiltIn);
     tab.set(Math.max(PRESENT_TAB, TABS.indexOf(activity.courseTabProperty().get())));
     tab.subscribe((_, now) -> activity.courseTabProperty().set(TABS.get(now.intValue())));
     work.property()
@@ -50,19 +53,26 @@ public final class CourseContents {
 
   /// The scenes of all lectures; empty until [#loadScenes] has read them.
   public ReadOnlyObjectProperty<List<LectureScene>> scenesProperty() {
-    return scenes.getReadOnlyProperty();
+    return scenes.property();
   }
 
   /// Passes the scenes to `found`. The first time, it reads them in the background.
   public void loadScenes(Consumer<List<LectureScene>> found) {
-    if (scenes.get().isEmpty()) {
-      loader.loadScenes(found.andThen(scenes::set));
-    } else {
-      found.accept(scenes.get());
-    }
+    scenes.load(found);
   }
 
-  /// Reads what the panel lists, in the background.
+  /// One variant of each bundled lesson, for its title and length; empty until [#loadLessons] has
+  /// read them.
+  public ReadOnlyObjectProperty<List<Lesson>> lessonsProperty() {
+    return lessons.property();
+  }
+
+  /// Like [#loadScenes], for the lessons. They take several times as long to read.
+  public void loadLessons(Consumer<List<Lesson>> found) {
+    lessons.load(found);
+  }
+
+  /// Reads what the *Present* tab lists, in the background.
   void load() {
     loadScenes(_ -> {});
     loader.loadTitles(List.copyOf(recentFiles()), titles::set);

@@ -7,6 +7,7 @@ import hearsay.run.RunController;
 import hearsay.story.FileKind;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -47,6 +48,10 @@ final class LessonLoader {
   }
 
   private final BackgroundWork reading = new BackgroundWork();
+
+  /// A queue of its own, so that opening a lesson does not wait for a list.
+  private final BackgroundWork listing = new BackgroundWork();
+
   private final RunController run;
   private final Consumer<Notice> onError;
 
@@ -131,28 +136,25 @@ final class LessonLoader {
         .map(first -> Notice.warning(TEXTS.phrase("lessons.problem", first), more));
   }
 
-  /// Loads the built-in lessons with the given IDs, and passes them to `found` on a later frame.
-  void loadBuiltIn(List<String> ids, long seed, Consumer<List<Lesson>> found) {
-    reading.add(
+  /// Reads one variant of each bundled lesson, and passes them to `found` on a later frame.
+  void loadBuiltIn(Consumer<List<Lesson>> found) {
+    listing.add(
         TEXTS.get("lessons.reading"),
         _ -> {
-          var lessons = read(ids, seed);
+          var library = LessonLibrary.open();
+          var lessons =
+              Course.LESSONS.stream()
+                  .flatMap(id -> library.find(id, 0).stream())
+                  .flatMap(read -> read.lesson().stream())
+                  .toList();
           return () -> found.accept(lessons);
         },
         this::failed);
   }
 
-  private static List<Lesson> read(List<String> ids, long seed) {
-    var library = LessonLibrary.open();
-    return ids.stream()
-        .flatMap(id -> library.find(id, seed).stream())
-        .flatMap(read -> read.lesson().stream())
-        .toList();
-  }
-
   /// Reads the bundled lectures, and passes their scenes to `found` on a later frame.
   void loadScenes(Consumer<List<LectureScene>> found) {
-    reading.add(
+    listing.add(
         TEXTS.get("lessons.reading"),
         _ -> {
           var scenes = LectureScene.readAll();
@@ -167,7 +169,7 @@ final class LessonLoader {
     if (files.isEmpty()) {
       return;
     }
-    reading.add(
+    listing.add(
         TEXTS.get("lessons.reading"),
         _ -> {
           var titles = new HashMap<Path, String>();
@@ -195,5 +197,6 @@ final class LessonLoader {
 
   void onFrame() {
     reading.onFrame();
+    listing.onFrame();
   }
 }

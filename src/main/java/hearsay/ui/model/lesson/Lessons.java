@@ -35,7 +35,6 @@ import hearsay.ui.model.work.SavedAttempt;
 import hearsay.ui.model.work.SavedAttempt.Seed;
 import hearsay.ui.model.work.StudentWork;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
@@ -57,13 +56,8 @@ public final class Lessons {
   public sealed interface View {
     record Closed() implements View {}
 
-    /// The state in which the course panel is shown. `lessons` is empty until they have been
-    /// loaded.
-    record Choice(List<Lesson> lessons) implements View {
-      public Choice {
-        lessons = List.copyOf(lessons);
-      }
-    }
+    /// The state in which the course panel is shown.
+    record Choice() implements View {}
 
     /// The state in which the lesson's cluster is starting.
     record Starting(Lesson lesson) implements View {}
@@ -101,8 +95,7 @@ public final class Lessons {
   private final LessonAnswer answer = new LessonAnswer(this);
   private @Nullable LessonPlayer player;
 
-  /// The lessons of the open list, which are empty while it is loading; null if it is closed.
-  private @Nullable List<Lesson> list;
+  private boolean isListOpen;
 
   /// The page to which the draft answer belongs; -1 for none.
   private int draftPage = -1;
@@ -391,10 +384,10 @@ public final class Lessons {
         case WindowMode.Viewing(var behind) when behind != null -> uncover(modes::closeRecording);
         case WindowMode.InLesson it -> toggleLesson(it.isHidden());
         case WindowMode.Lab _, WindowMode.Presenting _, WindowMode.Viewing _ -> {
-          if (list == null) {
-            showCourse();
-          } else {
+          if (isListOpen) {
             closeList();
+          } else {
+            showCourse();
           }
         }
       }
@@ -441,26 +434,17 @@ public final class Lessons {
       captions.showText(TEXTS.phrase("lessons.elsewhere", run.abilities().name()));
       return;
     }
-    close(() -> showList(List.of()));
+    close(() -> showList(true));
     contents.load();
-    loader.loadBuiltIn(
-        Course.LESSONS,
-        attempts().seed(System.nanoTime()).value(),
-        lessons ->
-            run.submitStep(() -> {
-              if (list != null) {
-                showList(lessons);
-              }
-            }));
   }
 
-  private void showList(@Nullable List<Lesson> lessons) {
-    list = lessons;
+  private void showList(boolean isOpen) {
+    isListOpen = isOpen;
     show();
   }
 
   public void closeList() {
-    showList(null);
+    showList(false);
   }
 
   /// Closes the lesson pane, ends the lesson and restores the earlier cluster settings.
@@ -658,9 +642,9 @@ public final class Lessons {
     var next =
         mode.showsLesson()
             ? openView()
-            : list == null || mode instanceof WindowMode.Practising
+            : !isListOpen || mode instanceof WindowMode.Practising
                 ? new View.Closed()
-                : new View.Choice(list);
+                : new View.Choice();
     if (!next.equals(view.get())) {
       view.set(next);
     }

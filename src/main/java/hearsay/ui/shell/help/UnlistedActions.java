@@ -44,13 +44,16 @@ public record UnlistedActions(LabViewModel lab, Function<String, Action> lookUp)
             ActionGroup.dynamic("help.glossary", () -> TERMS.stream().map(lookUp).toList())));
   }
 
-  /// Passes the scenes, topics and lessons to `found`, each once they have been read.
+  /// Passes the topics, scenes and lessons to `found`, each once they have been read. The lessons
+  /// are read last, when the search is on the screen.
   void load(Consumer<List<Result>> found) {
+    found.accept(LessonSearch.topics(lab.lessons()));
     lab.lessons()
         .contents()
-        .loadScenes(all ->
-            found.accept(all.stream().filter(LectureScene::hasConcept).map(this::scene).toList()));
-    LessonSearch.load(lab.lessons(), found);
+        .loadScenes(all -> {
+          found.accept(all.stream().filter(LectureScene::hasConcept).map(this::scene).toList());
+          LessonSearch.load(lab.lessons(), found);
+        });
   }
 
   private Action lecture(BundledLecture lecture) {

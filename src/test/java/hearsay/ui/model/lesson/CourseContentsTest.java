@@ -4,13 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.story.BundledLecture;
 import hearsay.story.Press;
+import hearsay.teach.course.Course;
+import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.work.Entry.Fact;
 import hearsay.ui.model.work.StudentWork;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.ResourceBundle;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CourseContentsTest {
@@ -32,7 +38,7 @@ class CourseContentsTest {
 
   private static CourseContents withProgress(UserActivity activity) {
     var work = new StudentWork();
-    var contents = new CourseContents(activity, work, /* loader= */ null);
+    var contents = new CourseContents(activity, work, new LessonLoader(/* run= */ null, _ -> {}));
     work.add(new Fact(Fact.Kind.COMPLETED, "one-click"));
     return contents;
   }
@@ -67,6 +73,32 @@ class CourseContentsTest {
       lab.until(() -> tab.get() == CourseContents.STUDY_TAB);
       lab.model().run().present(BundledLecture.TIME, 0);
       lab.until(() -> tab.get() == CourseContents.PRESENT_TAB);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void lessonsAreReadOnceAndListedAsEveryVariantWouldBe() throws IOException {
+    try (var lab = new PulsedLab()) {
+      var contents = lab.model().lessons().contents();
+      var found = new ArrayList<List<Lesson>>();
+      contents.loadLessons(found::add);
+      contents.loadLessons(found::add);
+      lab.until(() -> found.size() == 2);
+      contents.loadLessons(found::add);
+
+      assertThat(found)
+          .hasSize(3)
+          .allSatisfy(it -> assertThat(it).isSameAs(contents.lessonsProperty().get()));
+      assertThat(found.getFirst()).extracting(Lesson::id).isEqualTo(Course.LESSONS);
+      var library = LessonLibrary.open();
+      for (var listed : found.getFirst()) {
+        for (long seed = 1; seed <= 3; seed++) {
+          var variant = library.find(listed.id(), seed).orElseThrow().lesson().orElseThrow();
+          assertThat(variant.title()).isEqualTo(listed.title());
+          assertThat(variant.minutes()).isEqualTo(listed.minutes());
+        }
+      }
     }
   }
 

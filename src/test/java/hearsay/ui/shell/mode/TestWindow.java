@@ -147,8 +147,8 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
   private boolean isBusy() {
     return lab.isBusy()
         || !lab.sessions().progressProperty().get().isEmpty()
-        || (lab.lessons().viewProperty().get() instanceof Lessons.View.Choice(var list)
-            && list.isEmpty());
+        || (lab.lessons().viewProperty().get() instanceof Lessons.View.Choice
+            && lab.lessons().contents().scenesProperty().get().isEmpty());
   }
 
   private boolean isStill() {
