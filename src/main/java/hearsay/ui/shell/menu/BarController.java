@@ -104,7 +104,7 @@ public final class BarController {
     bind(stageGraph, alsoInBoth(actions.get("stage.graph")));
     bind(stageDiagram, alsoInBoth(actions.get("stage.diagram")));
     bind(stageInside, actions.get("stage.inside"));
-    bind(lessons, actions.get("command.lessons").withText(() -> TEXTS.get("name.lessons")));
+    bind(lessons, actions.get("command.lessons"));
     bind(startOver, actions.get("name.startOver"));
     bind(commands, actions.get("palette"));
     var presenting = lab.appearance().presenting();

@@ -98,7 +98,7 @@ public final class MainMenu {
     var lessons = lab.lessons();
     var restart = Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying);
     return ActionGroup.of(
-            "menu.lessons",
+            "menu.course",
             Action.of(KeyCommand.LESSONS, this::toggleLessons)
                 .enabledIf(lessons::areOffered)
                 .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),

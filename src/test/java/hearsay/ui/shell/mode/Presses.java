@@ -27,9 +27,9 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
   record Samples(Path lecture, Path story, Path captioned, Path recording, Handout problem) {}
 
   static final String NEXT = "menu.edit/command.forward";
-  static final String COURSE = "menu.lessons/command.lessons";
-  static final String CONTINUE = "menu.lessons/lessons.next";
-  static final String FORGET = "menu.lessons/lessons.forget";
+  static final String COURSE = "menu.course/command.lessons";
+  static final String CONTINUE = "menu.course/lessons.next";
+  static final String FORGET = "menu.course/lessons.forget";
   static final String PICK = "pick A";
   static final String SOLVE = "problem solve";
   static final String BACK = "menu.edit/command.back";
@@ -77,7 +77,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
           "menu.cluster/twin/",
           "menu.cluster/updates/node.increment/",
           "menu.course/lectures/",
-          "menu.lessons/command.lessons",
+          "menu.course/command.lessons",
           CONTINUE,
           "menu.view/view.history/");
 
