@@ -160,7 +160,7 @@ final class DraftWriter {
     var planned = slot.scene();
     if (endsInEmptyScene() && !story.entries().isEmpty()) {
       stories.set(stories.size() - 1, story);
-    } else if (!repeatsLast(planned, story)
+    } else if (!repeatsLast(slot, story)
         && (!story.entries().isEmpty() || (isShown && copied == 0))) {
       stories.add(story);
       added++;
@@ -189,9 +189,9 @@ final class DraftWriter {
   }
 
   /// Whether a comparison has only played the previous scene again.
-  private boolean repeatsLast(Scene planned, Story story) {
-    return !planned.steps().isEmpty()
-        && planned.source() == null
+  private boolean repeatsLast(Slot slot, Story story) {
+    return slot.beganWithSteps()
+        && slot.scene().source() == null
         && !stories.isEmpty()
         && startsWith(stories.getLast(), story);
   }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// While [KeptRuns] has a run of the scene, that run says where the scene was left. Otherwise
 /// [#replay], [#exit] and [#written] do, and only [#keepStepsOf] sets them, all at once.
 final class Slot {
+  private final boolean beganWithSteps;
   private Replay replay;
   private @Nullable Exit exit;
   private @Nullable WrittenRun written;
@@ -18,7 +19,13 @@ final class Slot {
   private int saidAfter;
 
   Slot(Scene scene) {
+    beganWithSteps = !scene.steps().isEmpty();
     replay = Replay.startOf(scene);
+  }
+
+  /// Whether the scene had a plan from the start, and not only since [#keepStepsOf].
+  boolean beganWithSteps() {
+    return beganWithSteps;
   }
 
   /// The scene as it is played without a comparison.
