@@ -2,6 +2,7 @@ package hearsay.run;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,8 +61,8 @@ final class KeptRuns {
     while (ofScenes.size() > MAX_SCENES) {
       var oldest =
           ofScenes.values().stream()
-              .filter(it -> !it.slot.equals(live.slot))
-              .findFirst()
+              .filter(it -> !it.slot.equals(live.slot) && !it.slot.equals(shown.slot))
+              .min(Comparator.comparing(KeptRuns::wouldBeLost))
               .orElseThrow();
       ofScenes.remove(oldest.slot);
       if (!oldest.slot.keepStepsOf(oldest)) {
@@ -76,5 +77,10 @@ final class KeptRuns {
       replaced.remove(replaced.getFirst().slot.equals(shown.slot) ? 1 : 0);
     }
     runs.forEach(run -> run.replaced.values().retainAll(replaced));
+  }
+
+  /// Whether the user's steps cannot be played again, as in a large cluster. Such runs go last.
+  private static boolean wouldBeLost(Run run) {
+    return run.title().isEmpty() && run.taken() > 0 && Replay.of(run, run.takenAtExit()).isEmpty();
   }
 }

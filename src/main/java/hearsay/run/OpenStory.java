@@ -23,6 +23,10 @@ public final class OpenStory {
   /// The scene that the user has chosen to give alone, if any.
   Lecture.@Nullable Part givenAlone;
 
+  /// The scene at which the user entered the story, until an earlier one is shown. *Back* and
+  /// *Next* pass over the scenes before it, which would give their answers away.
+  @Nullable Slot entry;
+
   OpenStory() {}
 
   /// Whether this story has a text, to which the draft adds the user's steps.

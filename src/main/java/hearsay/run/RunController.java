@@ -283,8 +283,9 @@ public final class RunController implements AutoCloseable {
   }
 
   /// Makes *Next* show the end of the scene that is now shown, before it goes on to the next one.
+  /// *Back* leads from its start to what the user had before the story.
   public void giveSceneAlone() {
-    submit(() -> script.story().givenAlone = script.place().run().scene().source());
+    submit(script::giveSceneAlone);
   }
 
   /// Whether [#returnToStory] would change anything.

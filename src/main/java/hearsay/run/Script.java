@@ -84,6 +84,9 @@ public final class Script {
     interlude = isOther ? null : interlude;
     if (isOther && slots.contains(run.slot)) {
       current = run.slot;
+      if (slots.indexOf(current) < slots.indexOf(story().entry)) {
+        story().entry = null;
+      }
       kept.put(run);
       kept.trim(slots, live, shown);
     }
@@ -128,6 +131,11 @@ public final class Script {
   /// Makes the scene shown the first of a story of its own.
   void beginStory() {
     current.setStory(new OpenStory());
+  }
+
+  void giveSceneAlone() {
+    story().givenAlone = current.scene().source();
+    story().entry = current;
   }
 
   /// Adds a scene in place of the later ones. Those of a story stay, unless another is opened, and
@@ -219,7 +227,8 @@ public final class Script {
 
   /// The scene to which *Back* leads from the start of the one shown.
   Optional<Slot> previous() {
-    int index = slots.indexOf(shown.slot);
+    int index =
+        slots.indexOf(shown.slot.equals(story().entry) ? slotsOfStory().getFirst() : shown.slot);
     return Optional.ofNullable(index > 0 ? slots.get(index - 1) : null)
         .filter(it -> runOf(it).filter(this::isOnlyBackground).isEmpty());
   }
@@ -235,7 +244,15 @@ public final class Script {
     boolean isOver =
         shown.exit().filter(it -> isAtEnd || it.taken() == taken).isPresent()
             || (isAtEnd && !shown.isImprovised() && hasLaterScene());
-    return isOver && showsScene() ? following().stream().findFirst() : Optional.empty();
+    return isOver && showsScene()
+        ? following().stream().findFirst().map(this::entryAt)
+        : Optional.empty();
+  }
+
+  /// Returns the scene at which *Next* enters the story of `first`.
+  private Slot entryAt(Slot first) {
+    var entry = first.story().entry;
+    return entry != null && following().contains(entry) ? entry : first;
   }
 
   /// Whether the plan of the scene shown leads on to another scene of the same story. A detour

@@ -17,7 +17,9 @@ class VersionLabelOnScreenTest {
   @Test
   void versionLosesItsBoxWhenItReturnsToTheHeader() {
     var model = lab.viewModel();
-    lab.run(() -> model.run().present(BundledLecture.REPLICAS, 3));
+    lab.run(() -> model.run().present(BundledLecture.REPLICAS, 0));
+    lab.until(model.appearance().presenting()::get);
+    lab.run(() -> model.steps().goToScene(3));
     lab.until(() -> lab.isShown("#node-n2 .foot > .version") && !model.isBusy());
     lab.robot().type(KeyCode.ESCAPE);
     lab.until(() -> !model.appearance().presenting().get());

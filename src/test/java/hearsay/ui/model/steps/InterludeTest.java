@@ -10,6 +10,7 @@ import hearsay.journal.event.Step;
 import hearsay.run.Scene;
 import hearsay.story.BundledLecture;
 import hearsay.story.Press;
+import hearsay.story.Story;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
@@ -20,6 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -231,6 +233,61 @@ class InterludeTest {
     assertThat(user.model.steps().scenesProperty().get().index()).isEqualTo(2);
     next(user.model.timeline().run().presses().size());
     assertThat(user.model.steps().scenesProperty().get().index()).isEqualTo(3);
+  }
+
+  @Test
+  void backFromASceneOfTheCourseReturnsToTheUsersOwnSteps() {
+    user.increment("n1");
+    var own = user.model.timeline().run();
+    presentScene(3);
+
+    user.back();
+    assertThat(user.model.timeline().run()).isSameAs(own);
+    assertThat(user.model.timeline().script().place().taken()).isEqualTo(1);
+
+    user.next();
+    assertThat(scene()).isEqualTo(3);
+  }
+
+  @Test
+  void backShowsAnEarlierSceneOnlyOnceTheUserHasChosenOne() {
+    presentScene(3);
+
+    user.back();
+    assertThat(scene()).isEqualTo(3);
+
+    user.act(it -> it.steps().goToScene(1));
+    user.act(it -> it.steps().goToScene(3));
+    user.back();
+    assertThat(scene()).isEqualTo(2);
+  }
+
+  @Test
+  @Tag("long")
+  void runThatNoStoryCanHoldOutlastsALecture() throws IOException {
+    var setup = ClusterSettings.of(Story.MAX_NODES + 1).withHost(new MemoryHost());
+    try (var large = new Presenter(setup)) {
+      large.increment("n1");
+      var own = large.model.timeline().run();
+      large.act(it -> it.run().present(BundledLecture.REPLICAS, 1));
+      large.lab.until(() -> large.model.steps().scenesProperty().get().index() == 1);
+
+      for (int scene : new int[] {2, 3, 4, 5, 1}) {
+        large.act(it -> it.steps().goToScene(scene));
+      }
+      large.back();
+
+      assertThat(large.model.timeline().run()).isSameAs(own);
+    }
+  }
+
+  private void presentScene(int index) {
+    user.act(it -> it.run().present(BundledLecture.REPLICAS, index));
+    user.lab.until(() -> scene() == index && !user.model.isBusy());
+  }
+
+  private int scene() {
+    return user.model.steps().scenesProperty().get().index();
   }
 
   private void open(String story, int presses) {
