@@ -38,6 +38,8 @@ public final class Display {
   public static void chooseRenderer() {
     if (OperatingSystem.LINUX.isCurrent() && !hasGraphicsCard(Path.of("/dev"))) {
       System.getProperties().putIfAbsent("prism.order", "sw");
+      // In software, filling a background is faster than stretching a cached image of it.
+      System.getProperties().putIfAbsent("prism.disableRegionCaching", "true");
     }
   }
 
