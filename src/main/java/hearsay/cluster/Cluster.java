@@ -506,6 +506,11 @@ public final class Cluster implements Engine {
     admission.restart(node);
   }
 
+  @Override
+  public void erase(String node) {
+    commands.run(() -> members.erase(members.get(node)));
+  }
+
   public Topology topology() {
     return membership.topology();
   }

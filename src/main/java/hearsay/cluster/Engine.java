@@ -149,6 +149,11 @@ public interface Engine extends AutoCloseable {
   /// @throws IOException if the node cannot be started; it stays crashed
   void restart(String node) throws IOException;
 
+  /// Deletes the log of a crashed node. Does nothing if the node has no log.
+  ///
+  /// @throws IllegalArgumentException if the node is running
+  void erase(String node);
+
   /// Releases the discovery server and any sockets that a replacement cluster needs.
   default void retire() {}
 

@@ -168,6 +168,7 @@ public final class StepRunner {
       case Step.Rewire(var topology) -> engine.asCluster().setTopology(topology);
       case Step.Crash(var node) -> crash(node);
       case Step.Restart(var node) -> engine.restart(node);
+      case Step.Erase(var node) -> engine.erase(node);
       case Step.Reset(var node) -> {
         crash(node);
         engine.restart(node);

@@ -51,6 +51,7 @@ public final class CommandParser {
           "faults",
           "crash",
           "restart",
+          "erase",
           "join",
           "visit",
           "leave",
@@ -155,6 +156,7 @@ public final class CommandParser {
       case "faults" -> faults();
       case "crash" -> takeServer() ? new Step.CrashDiscovery() : new Step.Crash(node());
       case "restart" -> takeServer() ? new Step.RestartDiscovery() : new Step.Restart(node());
+      case "erase" -> new Step.Erase(node());
       case "join" -> new Step.Join(joining());
       case "visit" -> new Command.StartExternalNode();
       case "leave" -> new Step.Leave(nodes(new HashSet<>()));
@@ -317,7 +319,7 @@ public final class CommandParser {
     do {
       var group = new HashSet<>(nodes(all));
       // In a lesson, a comma before a verb is an attempt to write two commands.
-      while (!VERBS.contains(line.peekSecond().text()) && line.takeIf(",")) {
+      while (!isVerb(line.peekSecond().text()) && line.takeIf(",")) {
         group.addAll(nodes(all));
       }
       groups.add(group);
@@ -326,6 +328,10 @@ public final class CommandParser {
       throw line.unexpected("'|' and the nodes on the other side");
     }
     return new Step.Split(groups);
+  }
+
+  private boolean isVerb(String word) {
+    return VERBS.contains(word) && processes.node(word).isEmpty();
   }
 
   /// Reads one or more nodes that are not in `seen`, and adds them to it.

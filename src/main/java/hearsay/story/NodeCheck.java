@@ -6,7 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Refuses a step that names a node which is not there, or after which a story has too many.
+/// Refuses a step that names a node which is not there, that erases the disk of a running node, or
+/// after which a story has too many nodes.
 final class NodeCheck {
   private NodeCheck() {}
 
@@ -17,10 +18,12 @@ final class NodeCheck {
     int total = story.opening().nodes();
     int named = total;
     var present = new HashSet<>(nodes(1, named));
+    var crashed = new HashSet<String>();
     for (int i = 0; i < commands.size(); i++) {
       if (!(commands.get(i) instanceof Step step)) {
         named = Math.max(1, present.size());
         present = new HashSet<>(nodes(1, named));
+        crashed.clear();
         continue;
       }
       for (var node : step.nodes()) {
@@ -40,6 +43,13 @@ final class NodeCheck {
           named += count;
         }
         case Step.Leave(var nodes) -> present.removeAll(nodes);
+        case Step.Crash(var node) -> crashed.add(node);
+        case Step.Restart _, Step.Reset _ -> crashed.removeAll(step.nodes());
+        case Step.Erase(var node) -> {
+          if (present.contains(node) && !crashed.contains(node)) {
+            mistakes.add(story.error(i, "step.running", node));
+          }
+        }
         case Step.SetManual(boolean isOn) -> isManual = isOn;
         case Step.SetGossip(var mode) -> {
           hasRounds = mode.hasRounds();

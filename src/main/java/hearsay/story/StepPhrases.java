@@ -66,7 +66,7 @@ final class StepPhrases {
       hold n1->n2; receive n1->n2; drop n1->n2; duplicate n1->n2; round; round at n1
       cut n4-n5; split n6 | n7; isolate n1; heal n4-n5; heal everything
       lose 11% on n4-n5; lose 11% everywhere; crash n1; restart n1; join; join 11; leave n3
-      clock n1 correct; clock n1 11 s fast; clock n1 11 s slow
+      erase n1; clock n1 correct; clock n1 11 s fast; clock n1 11 s slow
       amnesia on; amnesia off; manual on; manual off; crash discovery; restart discovery
       gossip tree; gossip push stop after 13; gossip push fanout 11 stop after 13\
       """;

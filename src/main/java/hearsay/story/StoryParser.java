@@ -25,6 +25,7 @@ final class StoryParser {
   static final String CONCURRENT = "meanwhile";
   static final String KEEP = "keep";
   static final String SHOW = "show";
+  private static final String ERASE = "erase";
 
   private static final Texts TEXTS = Texts.of(StoryParser.class);
 
@@ -36,7 +37,7 @@ final class StoryParser {
 
   /// The verbs that cannot name a process.
   static final List<String> RESERVED =
-      VERBS.stream().filter(it -> !it.equals(GossipNotation.VERB) && !it.equals(SHOW)).toList();
+      VERBS.stream().filter(it -> !List.of(GossipNotation.VERB, SHOW, ERASE).contains(it)).toList();
 
   /// Where `gossip` is a command even if a process has that name.
   private static final Pattern GOSSIP = Pattern.compile("(?iu)gossip\\h++(tree|push|pull)");
@@ -47,6 +48,9 @@ final class StoryParser {
   /// The same for `show`.
   private static final Pattern STAGE =
       Pattern.compile("(?iu)show\\h++(graph|both|diagram|inside)[\\h\\p{L}]*+");
+
+  /// The same for `erase`, if its word is a node.
+  private static final Pattern ERASURE = Pattern.compile("(?iu)erase\\h++(\\S++)");
 
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
@@ -248,6 +252,10 @@ final class StoryParser {
     if (STAGE.matcher(command).matches()) {
       return SHOW;
     }
+    var erasure = ERASURE.matcher(command);
+    if (erasure.matches() && isNode(erasure.group(1))) {
+      return ERASE;
+    }
     var first = VERB.matcher(command);
     if (!first.lookingAt() || opening.names().node(first.group()).isPresent()) {
       return "";
@@ -256,6 +264,10 @@ final class StoryParser {
     boolean isStep =
         !VERBS.contains(verb) && OPERATOR.matcher(command.substring(first.end())).lookingAt();
     return isStep ? "" : verb;
+  }
+
+  private boolean isNode(String word) {
+    return names().node(word).or(() -> id(ShortNotation.lowerCase(word), maxNode)).isPresent();
   }
 
   private void readNames(String command, int line) throws StoryException {

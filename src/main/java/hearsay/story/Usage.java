@@ -20,7 +20,7 @@ final class Usage {
           amnesia on; topology ring; start over; manual off; gossip push; round; round at n1
           hold n1->n2; receive n1->n2; drop m1 to n2; duplicate m1 to n2; keep m1 to n2
           rule versioned; nodes 5; seed 7; log on; bug sums; show diagram vector
-          names P Q R; meanwhile n2+1; crash discovery; restart discovery\
+          names P Q R; meanwhile n2+1; crash discovery; restart discovery; erase n1\
           """
               .split("; |\n", -1));
 
@@ -43,6 +43,7 @@ final class Usage {
           new Synonym("slow|delay|latency|set\\h++faults", "faults n1-n2 latency 200 ms"),
           new Synonym("set\\h++clock", "clock n1 30 s fast"),
           new Synonym("kill|stop|\\w++\\h++crashes", "crash n1"),
+          new Synonym("wipe", "erase n1"),
           new Synonym("reconnect|connect|repair", "heal all"),
           new Synonym("increment|decrement|apply|update", "n1+1"),
           new Synonym("send|merge|sync|deliver", "n1>n2"),

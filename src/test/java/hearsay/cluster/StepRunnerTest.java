@@ -70,6 +70,7 @@ class StepRunnerTest {
         arguments(new Step.Rewire(Topology.RING), JournalEvent.TopologyChanged.class),
         arguments(new Step.Crash("n1"), JournalEvent.NodeCrashed.class),
         arguments(new Step.Restart("n4"), JournalEvent.NodeStarted.class),
+        arguments(new Step.Erase("n4"), JournalEvent.Stepped.class),
         arguments(new Step.Reset("n1"), JournalEvent.NodeCrashed.class),
         arguments(new Step.Join(1, List.of("n5")), JournalEvent.NodeStarted.class),
         arguments(new Step.CrashDiscovery(), JournalEvent.DiscoveryStopped.class),
@@ -225,6 +226,7 @@ class StepRunnerTest {
         new Step.Cut(Set.of(OPEN, new Link("n1", "n9"))),
         new Step.Isolate("n9"),
         new Step.Crash("n9"),
+        new Step.Erase("n1"),
         new Step.Leave(List.of("n3", "n9")));
   }
 

@@ -29,14 +29,17 @@ class StepPhrasesTest {
           clock n2 30 s fast; clock n2 5 s slow; clock n1 correct; amnesia on; manual off
           consistency majority; consistency eventual; consistency write 2 read linearizable
           gossip tree; gossip push-pull; gossip pull fanout 2; gossip push fanout 3 stop after 2
-          crash discovery; restart discovery
+          crash discovery; restart discovery; erase n3
           hold n2->n1; receive n2->n1; drop n2->n1; duplicate n2->n1\
           """
               .split("; |\n", -1));
 
   private static Story story(String step, boolean isAutomatic) throws StoryException {
     return Story.parse(
-        "nodes 3; names Ann Ayşe Cem\n" + (isAutomatic ? "manual off" : "n1+1>m1") + "\n" + step);
+        "nodes 3; names Ann Ayşe Cem\n"
+            + (isAutomatic ? "manual off" : "n1+1>m1")
+            + "\ncrash n3\n"
+            + step);
   }
 
   @ParameterizedTest
@@ -159,6 +162,7 @@ class StepPhrasesTest {
     for (var example : Usage.EXAMPLES) {
       var before =
           example.contains("m1") ? "n1+1>m1; " : example.contains("->") ? "manual off; " : "";
+      before += example.startsWith("erase") ? "crash n1; " : "";
 
       assertThat(Story.parse(before + example + "; n2+1").entries()).as(example).isNotEmpty();
     }

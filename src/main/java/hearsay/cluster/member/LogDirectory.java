@@ -6,6 +6,7 @@ import hearsay.engine.wal.WalException;
 import hearsay.engine.wal.WalSettings;
 import hearsay.engine.wal.WriteAheadLog;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -37,10 +38,13 @@ public final class LogDirectory {
     return root.resolve(node);
   }
 
-  public void delete(String node) {
-    if (root != null) {
-      TemporaryFolders.delete(root.resolve(node));
+  /// Deletes a node's closed log, and returns whether it had one.
+  public boolean delete(String node) {
+    if (root == null || !Files.exists(root.resolve(node))) {
+      return false;
     }
+    TemporaryFolders.delete(root.resolve(node));
+    return true;
   }
 
   public void deleteAll() {

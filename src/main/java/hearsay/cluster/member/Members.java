@@ -354,7 +354,9 @@ public final class Members {
             initial.actor(),
             initial.recovered().state(),
             false));
-    if (initial.log() != null && members.containsKey(prepared.name())) {
+    if (initial.log() != null
+        && members.containsKey(prepared.name())
+        && !journal.latest().node(prepared.name()).orElseThrow().isErased()) {
       var recovery = initial.log().recovery();
       journal.append(
           new JournalEvent.LogRecovered(prepared.name(), recovery.records(), recovery.discarded()));
@@ -435,6 +437,16 @@ public final class Members {
     startups.nodeDown(member.address());
     member.crash(cluster.host());
     nodeDown(member.name());
+  }
+
+  /// Deletes the log of a crashed node, if it has one.
+  public void erase(Member member) {
+    if (member.isRunning()) {
+      throw CommandRefusal.because("refused.erase", member.name());
+    }
+    if (recovery.deleteLog(member.name())) {
+      journal.append(new JournalEvent.DiskErased(member.name()));
+    }
   }
 
   private void nodeDown(String name) {

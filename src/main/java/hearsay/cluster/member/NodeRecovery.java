@@ -18,8 +18,8 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Provides the replica ID and state with which a node starts. A durable node recovers its ID and
-/// state from its log. A node without a log starts empty and gets a new ID, unless the amnesia bug
-/// is enabled. Callers must hold the `CommandLock`.
+/// state from its log. A node whose log is missing or erased starts empty and gets a new ID, unless
+/// the amnesia bug is enabled. Callers must hold the `CommandLock`.
 public final class NodeRecovery {
   private final ReplicaState empty;
   private final ListenConfig listenConfig;
@@ -53,22 +53,24 @@ public final class NodeRecovery {
 
   /// Loads a node's initial state. `before` is the previous replica ID, or null for a new node.
   InitialState begin(String node, @Nullable ActorId before) throws IOException {
-    if (logs != null) {
-      var log = logs.open(node);
-      var recovery = log.recovery();
-      var actor = recovery.actor().orElseGet(() -> newActor(node));
-      begin(log, actor, recovery.state(), List.of());
-      var state =
-          new RecoveredState(recovery.state(), RecoveredState.Kind.LOG, recovery.actor().isEmpty());
-      return new InitialState(actor, state, log);
+    var log = logs == null ? null : logs.open(node);
+    var logged = log == null ? null : log.recovery().actor().orElse(null);
+    boolean isReused = logged == null && isAmnesiac && before != null;
+    var actor = logged == null ? actorWithoutLog(node, before) : logged;
+    var state = log == null ? empty : log.recovery().state();
+    if (log != null) {
+      begin(log, actor, state.asCounter(), List.of());
     }
-    if (isAmnesiac && before != null) {
-      return new InitialState(before, new RecoveredState(empty, RecoveredState.Kind.AMNESIA), null);
-    }
+    var kind = RecoveredState.Kind.of(log != null, isReused);
     return new InitialState(
-        before == null ? newActor(node) : successor(before),
-        new RecoveredState(empty, RecoveredState.Kind.NONE, true),
-        null);
+        actor, new RecoveredState(state, kind, logged == null && !isReused), log);
+  }
+
+  private ActorId actorWithoutLog(String node, @Nullable ActorId before) {
+    if (before == null) {
+      return newActor(node);
+    }
+    return isAmnesiac ? before : successor(before);
   }
 
   void continueFrom(ResumePoint point) {
@@ -78,14 +80,15 @@ public final class NodeRecovery {
   /// Restores a node's replica ID, state and log. If a peer later reports higher totals for that ID
   /// than the node has, the node switches to a new ID, unless amnesia may be the cause.
   InitialState resume(NodeSnapshot past, ResumePoint point) throws IOException {
-    if (logs != null) {
+    boolean wasAmnesiac = point.past().wasAmnesiac();
+    if (logs != null && !(past.isDown() && past.isErased())) {
       var log = logs.open(past.name());
       var content = point.past().log(past);
       begin(log, past.actor(), content.snapshot(), content.records());
-      var state = new RecoveredState(past.state(), RecoveredState.Kind.LOG, false);
-      return new InitialState(past.actor(), state, log);
+      var kind = RecoveredState.Kind.of(/* isLogged= */ true, wasAmnesiac && past.isErased());
+      return new InitialState(past.actor(), new RecoveredState(past.state(), kind), log);
     }
-    var kind = point.past().wasAmnesiac() ? RecoveredState.Kind.AMNESIA : RecoveredState.Kind.NONE;
+    var kind = RecoveredState.Kind.of(/* isLogged= */ false, wasAmnesiac);
     long writtenNanos = Objects.requireNonNullElse(past.writtenNanos(), 0L);
     var operations =
         point
@@ -123,11 +126,10 @@ public final class NodeRecovery {
     return logs;
   }
 
-  /// Deletes the closed log of a removed node. May run concurrently for different nodes.
-  void deleteLog(String node) {
-    if (logs != null) {
-      logs.delete(node);
-    }
+  /// Deletes a node's closed log, and returns whether it had one. May run concurrently for
+  /// different nodes.
+  boolean deleteLog(String node) {
+    return logs != null && logs.delete(node);
   }
 
   void deleteLogs() {

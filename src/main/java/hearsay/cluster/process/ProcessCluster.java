@@ -378,6 +378,16 @@ final class ProcessCluster implements Engine {
   }
 
   @Override
+  public synchronized void erase(String node) {
+    if (running.containsValue(member(node).process())) {
+      throw CommandRefusal.because("refused.erase", node);
+    }
+    if (data != null && data.delete(node)) {
+      journal.append(new JournalEvent.DiskErased(node));
+    }
+  }
+
+  @Override
   public synchronized void removeNode(String node) {
     var process = member(node).process();
     if (running.remove(node, process)) {

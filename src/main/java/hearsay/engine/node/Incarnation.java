@@ -59,7 +59,7 @@ final class Incarnation {
   boolean isContradicted(Tally own, Tally theirs) {
     return switch (persistence) {
       case NONE, LOG -> !own.covers(theirs);
-      case AMNESIA -> false;
+      case AMNESIA, LOGGED_AMNESIA -> false;
     };
   }
 

@@ -75,7 +75,7 @@ public final class NodeCore {
               new VersionedReplication(settings.actor(), state, peers, round, outbox);
           case WholeState state -> new WholeStateReplication(settings, state, peers, round, outbox);
         };
-    boolean isLogged = settings.recovered().kind() == RecoveredState.Kind.LOG;
+    boolean isLogged = settings.recovered().kind().isLogged();
     this.localOperations =
         new LocalOperations(
             replication, outbox, isLogged && settings.bug() != InjectedBug.EARLY_ACK);

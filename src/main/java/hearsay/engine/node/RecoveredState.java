@@ -32,7 +32,21 @@ public record RecoveredState(
     /// Operations are applied and acknowledged once they are in the write-ahead log.
     LOG,
     /// The node restarts with an empty state and its old replica ID; see [InjectedBug#AMNESIA].
-    AMNESIA
+    AMNESIA,
+
+    /// Like [#AMNESIA], for a node whose log was erased. It writes a new one as with [#LOG].
+    LOGGED_AMNESIA;
+
+    public static Kind of(boolean isLogged, boolean isAmnesiac) {
+      if (isAmnesiac) {
+        return isLogged ? LOGGED_AMNESIA : AMNESIA;
+      }
+      return isLogged ? LOG : NONE;
+    }
+
+    public boolean isLogged() {
+      return this == LOG || this == LOGGED_AMNESIA;
+    }
   }
 
   public RecoveredState(ReplicaState state, Kind kind, boolean isActorNew) {

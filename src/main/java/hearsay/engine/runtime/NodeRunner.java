@@ -17,7 +17,6 @@ import hearsay.engine.node.Event;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeCore;
 import hearsay.engine.node.NodeSettings;
-import hearsay.engine.node.RecoveredState;
 import hearsay.engine.node.peer.PeerStatus;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.node.quorum.PastInput;
@@ -97,7 +96,7 @@ public final class NodeRunner implements AutoCloseable {
     this.mailbox = new Mailbox(scheduler::nanoTime);
     var recovered = settings.recovered();
     require(
-        (log != null) == (recovered.kind() == RecoveredState.Kind.LOG),
+        (log != null) == recovered.kind().isLogged(),
         "a log must be given exactly when the settings require one");
     var code = settings.custom();
     this.custom = code == null ? null : new StoppableRule(code);

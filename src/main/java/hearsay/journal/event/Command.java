@@ -25,7 +25,8 @@ public sealed interface Command
       case Step.Join(int count, _) -> count;
       case Step.Leave(var nodes) -> nodes.size();
       case Step.Merge _, Step.Reset _, Step.DeliverCopy _ -> 2;
-      case Step.Move _, Step.Operate _, Step.Read _, Step.Crash _, Step.Restart _ -> 1;
+      case Step.Move _, Step.Operate _, Step.Read _, Step.Crash _, Step.Restart _, Step.Erase _ ->
+          1;
       case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _, Step.OnDiscovery _ -> 1;
       case Command _ -> 0;
     };

@@ -244,6 +244,9 @@ public sealed interface JournalEvent {
 
   record NodeCrashed(String node) implements NodeEvent {}
 
+  /// The write-ahead log of a stopped node was deleted. Its restart has no [LogRecovered].
+  record DiskErased(String node) implements NodeEvent {}
+
   /// An internal error stopped a node and closed its connections. The node can be restarted.
   record NodeFailed(String node, Detail reason) implements NodeEvent {}
 

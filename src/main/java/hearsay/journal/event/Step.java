@@ -354,6 +354,15 @@ public sealed interface Step extends Command {
     }
   }
 
+  /// Deletes the log of a crashed node, which then restarts as a node without a log does. It has no
+  /// effect on a crashed node that has no log.
+  record Erase(String node) implements Step {
+    @Override
+    public String toString() {
+      return "erase " + node;
+    }
+  }
+
   /// A step on the cluster's own discovery server.
   sealed interface OnDiscovery extends Step {}
 

@@ -136,6 +136,7 @@ final class StepNotation {
           ends(groups.stream().flatMap(it -> it.links().stream()).toList());
       case Step.Crash(var node) -> List.of(node);
       case Step.Restart(var node) -> List.of(node);
+      case Step.Erase(var node) -> List.of(node);
       case Step.Reset(var node) -> List.of(node);
       case Step.Join it -> Objects.requireNonNullElse(it.added(), List.of());
       case Step.Leave it -> it.nodes();

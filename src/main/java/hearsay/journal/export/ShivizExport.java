@@ -58,6 +58,7 @@ public final class ShivizExport {
       case JournalEvent.NodeStarted _,
           JournalEvent.NodeCrashed _,
           JournalEvent.NodeFailed _,
+          JournalEvent.DiskErased _,
           JournalEvent.NodeRemoved _,
           JournalEvent.OperationsApplied _,
           JournalEvent.OperationsRefused _,

@@ -62,12 +62,13 @@ record SessionHeader(
   /// that wait for their peers.
   static final int DISCOVERY_VERSION = 16;
 
+  /// The first version with erased disks.
+  static final int ERASE_VERSION = 17;
+
   /// The newest format version. Whatever older releases cannot read gets the next number, either
   /// above or in the entry of a [Rule].
   static final int VERSION =
-      Stream.of(Rule.values())
-          .mapToInt(Rule::recordingVersion)
-          .reduce(DISCOVERY_VERSION, Math::max);
+      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(ERASE_VERSION, Math::max);
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);

@@ -111,6 +111,7 @@ public final class StoredNames {
         "NodeStarted",
         "node address actor state isForeign writtenNanos");
     subtype(JournalEvent.NodeCrashed.class, "NodeCrashed", "node");
+    subtype(JournalEvent.DiskErased.class, "DiskErased", "node");
     subtype(JournalEvent.NodeFailed.class, "NodeFailed", "node reason");
     subtype(JournalEvent.NodeRemoved.class, "NodeRemoved", "node");
     subtype(JournalEvent.StateFilled.class, "StateFilled", "node actors");
@@ -271,6 +272,7 @@ public final class StoredNames {
     subtype(Step.Rewire.class, "Rewire", "topology");
     subtype(Step.Crash.class, "Crash", "node");
     subtype(Step.Restart.class, "Restart", "node");
+    subtype(Step.Erase.class, "Erase", "node");
     subtype(Step.Reset.class, "Reset", "node");
     subtype(Step.Join.class, "Join", "count added");
     subtype(Step.Leave.class, "Leave", "nodes");
@@ -326,7 +328,7 @@ public final class StoredNames {
     members(
         NodeSnapshot.class,
         "name address actor lifecycle state told happening happenedAtNanos lastRoundAtNanos"
-            + " nextRoundAtNanos peers lost logTail writtenNanos clockOffsetMillis");
+            + " nextRoundAtNanos peers lost logTail writtenNanos clockOffsetMillis erased");
     members(LogRecord.class, "number actor changed atNanos");
     members(LinkSnapshot.class, "link faults sockets traffic pushes");
     members(SocketSnapshot.class, "connection localPort openedAtNanos frames bytes provenPeer");

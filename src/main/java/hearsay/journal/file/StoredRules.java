@@ -49,6 +49,9 @@ final class StoredRules {
     if (discovery != null && discovery.newcomers() != null) {
       version = Math.max(version, SessionHeader.DISCOVERY_VERSION);
     }
+    if (journal.base().nodes().values().stream().anyMatch(NodeSnapshot::isErased)) {
+      version = Math.max(version, SessionHeader.ERASE_VERSION);
+    }
     if (journal.base().trackedRounds() != null) {
       version = Math.max(version, SessionHeader.ROUNDS_VERSION);
     }
@@ -75,6 +78,8 @@ final class StoredRules {
           Math.max(
               started.rule().recordingVersion(),
               started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
+      case JournalEvent.DiskErased _, JournalEvent.Stepped(Step.Erase _, _) ->
+          SessionHeader.ERASE_VERSION;
       case JournalEvent.Stepped(Step.OnDiscovery _, _) -> SessionHeader.DISCOVERY_VERSION;
       case JournalEvent.SidesNamed _ -> SessionHeader.SIDES_VERSION;
       case JournalEvent.RoundEvent _, JournalEvent.Stepped(Step.SetGossip _, _) ->

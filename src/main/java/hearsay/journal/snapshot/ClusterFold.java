@@ -117,6 +117,10 @@ final class ClusterFold {
         nodes.failed(event, atNanos);
         nodeDown(event.node());
       }
+      case JournalEvent.DiskErased event -> {
+        nodes.erased(event.node());
+        updateLosses();
+      }
       case JournalEvent.ClockChanged event -> nodes.clockChanged(event);
       case JournalEvent.NodeRemoved event -> nodeRemoved(event.node());
       case JournalEvent.OperationClicked event -> operationClicked(entry.position(), event);

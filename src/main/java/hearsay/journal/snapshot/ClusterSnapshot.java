@@ -260,9 +260,10 @@ public record ClusterSnapshot(
     if (!environment.isLogged()) {
       return List.of();
     }
+    var logged = inOrder(environment::isRecoverable);
     return environment.bug() == InjectedBug.EARLY_ACK
-        ? down().stream().map(node -> node.isDurable() ? node : node.withDurableState()).toList()
-        : down();
+        ? logged.stream().map(node -> node.isDurable() ? node : node.withDurableState()).toList()
+        : logged;
   }
 
   public List<NodeSnapshot> failed() {

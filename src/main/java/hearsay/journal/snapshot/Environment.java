@@ -74,6 +74,11 @@ public record Environment(
     return names == null ? ProcessNames.NONE : new ProcessNames(names);
   }
 
+  /// Whether a node has stopped, and has a log to restart from.
+  public boolean isRecoverable(NodeSnapshot node) {
+    return isLogged && node.isDown() && !node.isErased();
+  }
+
   /// Returns the active injected bug. Only the amnesia bug can be toggled while the cluster runs.
   public InjectedBug bug() {
     if (isAmnesiac) {

@@ -41,7 +41,7 @@ public final class LostUpdates {
     }
     var held = OperationSet.EMPTY;
     for (var node : nodes) {
-      if (node.isRunning() || (environment.isLogged() && node.isDown()) || isAhead(node, nodes)) {
+      if (node.isRunning() || environment.isRecoverable(node) || isAhead(node, nodes)) {
         held = held.union(agreed.heldBy(node.name()));
       }
     }

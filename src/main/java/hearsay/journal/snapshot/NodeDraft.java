@@ -10,6 +10,7 @@ import hearsay.engine.protocol.StateDigest;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 import org.pcollections.PVector;
+import org.pcollections.TreePVector;
 
 /// A mutable copy of a [NodeSnapshot], used to build the node's next snapshot.
 final class NodeDraft {
@@ -28,6 +29,7 @@ final class NodeDraft {
   private Detail activity;
   private long activityAtNanos;
   private PVector<LogRecord> logTail;
+  private @Nullable Boolean erased;
 
   NodeDraft(NodeSnapshot old) {
     name = old.name();
@@ -45,6 +47,7 @@ final class NodeDraft {
     logTail = old.logTail();
     writtenNanos = old.writtenNanos();
     clockOffset = old.clockOffset();
+    erased = old.erased();
   }
 
   /// Sets the description of the node's latest event. A failed node instead keeps its error message
@@ -59,6 +62,16 @@ final class NodeDraft {
   void logged(LogRecord record) {
     var longer = logTail.plus(record);
     logTail = longer.size() > NodeSnapshot.MAX_LOG_TAIL ? longer.minus(0) : longer;
+  }
+
+  void stop(NodeSnapshot.Lifecycle how) {
+    erased = lifecycle == NodeSnapshot.Lifecycle.RUNNING ? null : erased;
+    lifecycle = how;
+  }
+
+  void erase() {
+    erased = true;
+    logTail = TreePVector.empty();
   }
 
   NodeSnapshot snapshot() {
@@ -77,7 +90,8 @@ final class NodeDraft {
         lost,
         logTail,
         writtenNanos,
-        clockOffset);
+        clockOffset,
+        erased);
   }
 
   /// Marks an external node as silent or active, without changing its activity timestamp.

@@ -89,7 +89,8 @@ final class NodeFold {
             lost,
             begun,
             event.writtenNanos(),
-            before == null ? null : before.clockOffset()));
+            before == null ? null : before.clockOffset(),
+            before == null ? null : before.erased()));
   }
 
   private Detail startActivity(JournalEvent.NodeStarted event, boolean isAmnesiac) {
@@ -131,7 +132,7 @@ final class NodeFold {
     update(
         node,
         draft -> {
-          draft.lifecycle = NodeSnapshot.Lifecycle.CRASHED;
+          draft.stop(NodeSnapshot.Lifecycle.CRASHED);
           draft.setActivity(Detail.of("card.crashed"), atNanos);
         });
   }
@@ -141,8 +142,12 @@ final class NodeFold {
         event.node(),
         draft -> {
           draft.setActivity(event.reason(), atNanos);
-          draft.lifecycle = NodeSnapshot.Lifecycle.FAILED;
+          draft.stop(NodeSnapshot.Lifecycle.FAILED);
         });
+  }
+
+  void erased(String node) {
+    update(node, NodeDraft::erase);
   }
 
   void logged(JournalEvent.LogAppended event, long atNanos) {

@@ -30,6 +30,7 @@ import org.pcollections.PVector;
 /// @param logTail the last [#MAX_LOG_TAIL] log records since the node started, oldest first
 /// @param writtenNanos the state's timestamp under the last-writer-wins bug, if known
 /// @param clockOffset null unless the node's clock is wrong; see [#clockOffsetMillis]
+/// @param erased true or null, so that older releases can read other nodes; see [#isErased]
 public record NodeSnapshot(
     String name,
     @Nullable PeerAddress address,
@@ -45,7 +46,8 @@ public record NodeSnapshot(
     Tally lost,
     PVector<LogRecord> logTail,
     @Nullable Long writtenNanos,
-    @Nullable Long clockOffset) {
+    @Nullable Long clockOffset,
+    @Nullable Boolean erased) {
   public static final int MAX_LOG_TAIL = 8;
 
   public enum Lifecycle {
@@ -69,6 +71,12 @@ public record NodeSnapshot(
 
   public boolean isDown() {
     return lifecycle == Lifecycle.CRASHED || lifecycle == Lifecycle.FAILED;
+  }
+
+  /// Whether the node's log was erased after it last stopped. A stopped node then has no log, and a
+  /// running one has started empty, with a new log.
+  public boolean isErased() {
+    return Boolean.TRUE.equals(erased);
   }
 
   /// If the node's latest event is a received update, returns the name of the update's sender.

@@ -58,6 +58,8 @@ public record NodeMark(
     CLOCK_CHANGED,
     CRASHED,
     FAILED,
+    /// The log of a stopped node was deleted.
+    ERASED,
     STARTED,
     REMOVED,
     /// An external node's last socket has closed.
@@ -141,6 +143,7 @@ public record NodeMark(
           Optional.of(ofRequest(entry, event.request()));
       case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
       case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED);
+      case JournalEvent.DiskErased event -> mark(entry, event.node(), Kind.ERASED);
       case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED);
       case JournalEvent.NodeRemoved event -> mark(entry, event.node(), Kind.REMOVED);
       case JournalEvent.ClusterEvent _,
@@ -202,6 +205,7 @@ public record NodeMark(
         || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.NodeCrashed
         || event instanceof JournalEvent.NodeFailed
+        || event instanceof JournalEvent.DiskErased
         || event instanceof JournalEvent.NodeStarted
         || event instanceof JournalEvent.NodeRemoved;
   }
@@ -255,6 +259,7 @@ public record NodeMark(
       case CLOCK_CHANGED -> TEXTS.get("mark.clock", CartText.clockName(clockMillis));
       case CRASHED -> TEXTS.get("mark.crashed");
       case FAILED -> TEXTS.get("mark.failed");
+      case ERASED -> TEXTS.get("mark.erased");
       case STARTED -> TEXTS.get("mark.started");
       case REMOVED -> TEXTS.get("mark.removed");
       case GONE -> TEXTS.get("mark.gone");

@@ -73,6 +73,7 @@ public final class EventText {
       case JournalEvent.LogAppended appended ->
           TEXTS.get("log.written", appended.node(), Long.toString(appended.record()));
       case JournalEvent.NodeCrashed crashed -> TEXTS.get("node.crashed", crashed.node());
+      case JournalEvent.DiskErased(var node) -> TEXTS.get("node.erased", node);
       case JournalEvent.NodeFailed(var node, var reason) ->
           withReason(TEXTS.get("node.failed", node), reason);
       case JournalEvent.NodeRemoved removed -> TEXTS.get("node.removed", removed.node());

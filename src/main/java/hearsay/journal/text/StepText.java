@@ -79,6 +79,7 @@ public final class StepText {
               TEXTS.get("move.topology", StoredText.translate(topology.text()));
           case Step.Crash(var node) -> TEXTS.get("move.crash", node);
           case Step.Restart(var node) -> TEXTS.get("move.restart", node);
+          case Step.Erase(var node) -> TEXTS.get("move.erase", node);
           case Step.CrashDiscovery _ -> TEXTS.get("move.discovery.crash");
           case Step.RestartDiscovery _ -> TEXTS.get("move.discovery.restart");
           case Step.Reset(var node) -> TEXTS.get("move.reset", node);

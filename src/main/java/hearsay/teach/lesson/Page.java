@@ -127,7 +127,7 @@ public record Page(
         case Step.Cut _ -> Optional.of(CUT);
         case Step.Split _, Step.Isolate _ -> Optional.of(PARTITION);
         case Step.Heal _ -> Optional.of(HEAL);
-        case Step.Crash _, Step.Restart _, Step.Reset _ -> Optional.of(CRASH);
+        case Step.Crash _, Step.Restart _, Step.Reset _, Step.Erase _ -> Optional.of(CRASH);
         case Step.Join _, Step.Leave _ -> Optional.of(NODES);
         case Step.SetGossip _ -> Optional.of(GOSSIP);
         case Step.Round(var node) -> Optional.of(node == null ? GOSSIP : EVERYTHING);

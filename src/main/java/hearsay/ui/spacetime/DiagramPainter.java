@@ -274,6 +274,7 @@ public final class DiagramPainter {
       case CLOCK_CHANGED -> clock(shape.x(), shape.y(), 1.5 * radius, color);
       case CONFIRMED -> surface.square(shape.x(), shape.y(), radius, color);
       case REFUSED, IN_DOUBT, UNCONFIRMED -> arrows.cross(shape.x(), shape.y(), radius, 1.6, color);
+      case ERASED -> erasedDisk(shape.x(), shape.y(), 1.5 * radius, color);
       case CRASHED, FAILED, STARTED, REMOVED, GONE -> {
         var half = Math.max(2, Math.min(0.55 * plot.em(), 0.4 * frame.lanes().pitch()));
         surface.fill(shape.x() - 1, shape.y() - half, 2, 2 * half, color);
@@ -289,6 +290,12 @@ public final class DiagramPainter {
     surface.ring(x, y, radius, 1.6, color);
     surface.line(x, y, x, y - 0.65 * radius, 1.4, color);
     surface.line(x, y, x + 0.55 * radius, y, 1.4, color);
+  }
+
+  private void erasedDisk(double x, double y, double radius, int color) {
+    surface.disc(x, y, radius, colors.diagramBackground());
+    surface.ring(x, y, radius, 1.6, color);
+    surface.line(x - radius, y + radius, x + radius, y - radius, 1.6, color);
   }
 
   private void flag(double x) {

@@ -51,7 +51,12 @@ final class Phrases {
       case Step.Operate _, Step.Together _ -> "hint.clicks";
       case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _, Step.Lose _, Step.Rewire _ ->
           "hint.links";
-      case Step.Crash _, Step.Restart _, Step.Join _, Command.StartExternalNode _, Step.Leave _ ->
+      case Step.Crash _,
+          Step.Restart _,
+          Step.Erase _,
+          Step.Join _,
+          Command.StartExternalNode _,
+          Step.Leave _ ->
           "hint.nodes";
       case Command _ -> "hint.cluster";
     };

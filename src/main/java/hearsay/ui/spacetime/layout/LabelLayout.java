@@ -292,7 +292,7 @@ final class LabelLayout {
     return switch (mark.kind()) {
       case OPERATION, SEND, LOCAL, CLOCK_CHANGED -> Role.ACCENT;
       case READ_STARTED, CONFIRMED, BUFFERED, DELIVERED, RELEASED -> Role.PLAIN;
-      case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> Role.CUT;
+      case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, ERASED, GONE -> Role.CUT;
       case STARTED, REMOVED -> Role.MUTED;
     };
   }

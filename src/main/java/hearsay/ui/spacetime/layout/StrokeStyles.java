@@ -148,7 +148,7 @@ public final class StrokeStyles {
           case BUFFERED, DELIVERED, RELEASED ->
               nodeColor(shape.mark().requireStep().operation().author().name());
           case CONFIRMED -> colors.good();
-          case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, GONE -> colors.cut();
+          case REFUSED, IN_DOUBT, UNCONFIRMED, CRASHED, FAILED, ERASED, GONE -> colors.cut();
           case STARTED, REMOVED -> colors.muted();
         };
     return shape.emphasis() == Emphasis.FADED && !shape.isSelected()
