@@ -45,6 +45,9 @@ public final class StepRunner {
   /// @throws IOException if a port or write-ahead log cannot be opened
   public static CompletableFuture<Optional<Detail>> start(Engine engine, Step step)
       throws IOException {
+    if (step instanceof Step.OnTime) { // it completes nothing that is in progress
+      return new StepRunner(engine).take(step);
+    }
     finishJoining(engine);
     if (engine instanceof Cluster cluster && !(step instanceof Step.Crash)) {
       cluster.startups().finish(); // a crash may interrupt a replay
@@ -68,12 +71,14 @@ public final class StepRunner {
   }
 
   /// Like [#start], but waits for the result, and a join ends at once. The caller must handle
-  /// `start over`, `wait` and `remember`.
+  /// `start over`, `wait` and `remember`. A pause is no step here, as in the window.
   ///
   /// @throws IllegalArgumentException also if a node refuses a step of a story, because the later
   ///   ones rely on it
   public static Optional<Detail> perform(Engine engine, Command command) throws IOException {
     switch (command) {
+      case Step.Pause _ -> engine.asCluster().time().pause();
+      case Step.Play _ -> engine.asCluster().time().resume();
       case Step step -> {
         return complete(engine, step);
       }
@@ -87,8 +92,6 @@ public final class StepRunner {
         name(engine, step, begin, name);
       }
       case Command.StartExternalNode _ -> engine.asCluster().startExternalNode();
-      case Command.Pause _ -> engine.asCluster().time().pause();
-      case Command.Play _ -> engine.asCluster().time().resume();
       case Command.StartOver _, Command.Wait _, Command.Remember _ ->
           throw new IllegalStateException("the player must handle '" + command + "'");
     }
@@ -183,6 +186,8 @@ public final class StepRunner {
       case Step.SetConsistency(var levels) -> engine.setConsistency(levels);
       case Step.Amnesia(boolean isOn) -> engine.asCluster().setAmnesia(isOn);
       case Step.SetGossip(var mode) -> engine.asCluster().setGossip(mode);
+      case Step.Pause _ -> engine.asCluster().time().pause();
+      case Step.Play _ -> engine.asCluster().time().resume();
       case Step.SetManual(boolean isOn) when rounds().isOn() -> rounds().setManual(isOn);
       case Step.SetManual(boolean isOn) -> manual().setOn(isOn);
     }

@@ -1,6 +1,7 @@
 package hearsay.run;
 
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Step;
 import hearsay.story.Cue;
 import hearsay.story.Insertion;
 import hearsay.story.Lecture;
@@ -14,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Writes a [StoryDraft]. The story's own text stays whole. Steps that the user took in one of its
@@ -83,7 +85,7 @@ final class DraftWriter {
       copyUpTo(source.story() + 1);
       if (isShown) {
         int reached = Math.min(place.taken(), place.run().planned());
-        int words = isAfterClicks ? slot.said(reached) : script.said();
+        int words = isAfterClicks ? place.run().said(reached) : script.said();
         mark(indexOf(source) + addedBefore, reached, words);
       }
     }
@@ -99,12 +101,15 @@ final class DraftWriter {
       case WrittenRun.Refused(var reason) -> omissions.add(reason);
       case WrittenRun.Text text -> {
         dependsOnTiming |= text.dependsOnTiming();
-        int unseen = text.taken() - place.taken();
+        var later = place.run().steps().stream().limit(text.taken()).skip(place.taken());
+        long unseen = later.filter(it -> !(it.step() instanceof Step.OnTime)).count();
         var end = source == null ? OptionalInt.empty() : insert(source, text);
-        if (end.isPresent()) {
-          if (isAfterClicks && end.getAsInt() - unseen > shown.taken()) {
+        if (source != null && end.isPresent()) {
+          var steps = new Lecture(stories).scenes().get(indexOf(source) + addedBefore).steps();
+          int reached = without(unseen, steps.subList(0, end.getAsInt()));
+          if (isAfterClicks && reached > shown.taken()) {
             interrupted = shown;
-            mark(shown.scene(), end.getAsInt() - unseen, 0);
+            mark(shown.scene(), reached, 0);
           }
         } else {
           append(slot, text.story(), isShown);
@@ -112,12 +117,21 @@ final class DraftWriter {
               && (source == null ? isShown : isAfterClicks && !isAtQuestion(script))) {
             mark(
                 new Lecture(stories).scenes().size() - 1,
-                text.story().entries().size() - unseen,
+                without(unseen, text.story().entries()),
                 0);
           }
         }
       }
     }
+  }
+
+  /// Counts the entries up to the user's step that `unseen` others follow.
+  private static int without(long unseen, List<Story.Entry> entries) {
+    return IntStream.iterate(entries.size(), count -> count > 0, count -> count - 1)
+        .filter(count -> !(entries.get(count - 1).command() instanceof Step.OnTime))
+        .skip(unseen)
+        .findFirst()
+        .orElse(0);
   }
 
   private int indexOf(Lecture.Part source) {
@@ -158,7 +172,7 @@ final class DraftWriter {
 
   private void append(Slot slot, Story story, boolean isShown) {
     var planned = slot.scene();
-    if (endsInEmptyScene() && !story.entries().isEmpty()) {
+    if ((endsInEmptyScene() && !story.entries().isEmpty()) || replacesLast(slot, story)) {
       stories.set(stories.size() - 1, story);
     } else if (!repeatsLast(slot, story)
         && (!story.entries().isEmpty() || (isShown && copied == 0))) {
@@ -178,14 +192,28 @@ final class DraftWriter {
 
   /// Whether the last scene has nothing but a setup, which the user has then changed.
   private boolean endsInEmptyScene() {
+    return endsInClickedScene()
+        && stories.getLast().entries().isEmpty()
+        && "".equals(stories.getLast().prose().title());
+  }
+
+  /// Whether the last scene has nothing that the user has typed.
+  private boolean endsInClickedScene() {
     if (stories.isEmpty()) {
       return false;
     }
-    var prose = stories.getLast().prose();
-    return stories.getLast().entries().isEmpty()
-        && "".equals(prose.title())
-        && prose.cues().isEmpty()
-        && !prose.text().contains("#");
+    var last = stories.getLast();
+    return last.title().isEmpty()
+        && last.prose().cues().stream().allMatch(it -> it.content() instanceof Cue.Show)
+        && last.entries().stream().allMatch(it -> it.command() instanceof Step)
+        && !last.prose().text().contains("#");
+  }
+
+  /// Whether the user has played all of the last scene again with another setup.
+  private boolean replacesLast(Slot slot, Story story) {
+    return slot.isVariation()
+        && endsInClickedScene()
+        && without(0, story.entries()) >= without(0, stories.getLast().entries());
   }
 
   /// Whether a comparison has only played the previous scene again.

@@ -13,6 +13,9 @@ import java.util.function.Predicate;
 public final class GossipWait {
   static final Duration HURRY_LIMIT = Duration.ofSeconds(10);
 
+  /// How long a step waits for earlier messages to cross their sockets, while time stands still.
+  static final Duration SENDING_LIMIT = Duration.ofSeconds(2);
+
   /// How long gossip normally takes at most, apart from [#USUAL_HOPS] message delays.
   private static final Duration USUAL_WAIT = Duration.ofMillis(300);
 
@@ -88,10 +91,20 @@ public final class GossipWait {
     }
   }
 
+  /// Returns whether the cluster is paused. If so, it first waits until the messages that were sent
+  /// have crossed their sockets, because a crash would race with them.
+  static boolean awaitHeld(Cluster cluster) {
+    boolean isPaused = cluster.clock().isStopped();
+    if (isPaused) {
+      await(cluster, _ -> cluster.awaitsOnlyDelays(), SENDING_LIMIT);
+    }
+    return isPaused;
+  }
+
   /// Waits until gossip that nobody is watching has settled, or a rule has failed. Returns false if
   /// that takes too long.
   boolean settle(Cluster cluster) {
-    await(cluster, now -> now.isPaused() || !cluster.isJoining(), usualWait(hopNanos));
+    await(cluster, _ -> !cluster.isJoining(), usualWait(hopNanos));
     cluster.finishJoining();
     if (cluster.rounds().isOn()) {
       await(cluster, Settling::isSettled, Duration.ofNanos(WATCHED_ROUND_HOPS * hopNanos));
@@ -104,10 +117,7 @@ public final class GossipWait {
       return !isOutOfRounds(end);
     }
 
-    await(
-        cluster,
-        now -> now.isPaused() || !cluster.startups().isAnyReplaying(),
-        usualWait(hopNanos));
+    await(cluster, _ -> !cluster.startups().isAnyReplaying(), usualWait(hopNanos));
     if (await(cluster, GossipWait::isOver, usualWait(hopNanos))) {
       // Otherwise the next step could lose redundant messages, whose crosses clutter a diagram.
       await(

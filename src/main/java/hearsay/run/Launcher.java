@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -150,10 +151,11 @@ final class Launcher {
         new Callback<>(
             engines -> {
               var run = onStarted(launch, engines);
+              var cause = Optional.of(refusal).filter(Future::isDone).map(Future::resultNow);
+              cause.ifPresent(
+                  it -> run.stopPlaying(launch.replay().planned(), Callback.reason(it)));
               callback.done().accept(run);
-              if (refusal.isDone()) {
-                stopPlaying(run, launch.replay().planned(), refusal.join());
-              }
+              cause.ifPresent(it -> listener.get().failed(Failure.STEP, it));
             },
             callback.failed()));
   }

@@ -24,8 +24,12 @@ record Navigator(
     var run = place.run();
     if (script.interlude().isPresent()) {
       script.setInterlude(null);
-    } else if (script.said() > 0) {
+    } else if (script.said() > run.saidAtOnce(place.taken())) {
       run.slot.setSaid(place.taken(), script.said() - 1);
+    } else if (run.slot.isEntry(place.taken())
+        && !run.isImprovised()
+        && script.previous().isPresent()) {
+      discardVariation();
     } else if (run.stepsBefore(place.position()) > 0) {
       int taken = run.pressBefore(place.taken());
       if (taken < run.planned()) { // an improvised step returns to the words that it interrupted
@@ -42,6 +46,12 @@ record Navigator(
     } else {
       listener.get().say(TEXTS.phrase(run.journal().begin() > 0 ? "back.forgotten" : "back.none"));
     }
+  }
+
+  /// Returns to the place at which the user changed the setup.
+  void discardVariation() {
+    script.place().run().slot.setDetour(true);
+    script.previous().ifPresent(this::returnTo);
   }
 
   /// Shows an earlier scene where the user left it for another, or else at its end.
@@ -196,15 +206,17 @@ record Navigator(
 
   /// Words are about the outcome of the step before them, however soon they follow it.
   private void finishGossip(Run.Place place) {
+    boolean isHeld = place.run().isHeld(place.taken());
     if (!script.isLive()) {
       show(place.run(), place.taken());
       // A discarded improvisation leaves a run that ends in the middle of the gossip.
       if (place.taken() == place.run().taken()
+          && !isHeld
           && !Settling.isPlayedOut(script.place().snapshot())
           && launcher.obstacle().isEmpty()) {
         launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(() -> play(List.of())));
       }
-    } else if (!clusters.engines().stream().allMatch(GossipWait::isPlayedOut)) {
+    } else if (!isHeld && !clusters.engines().stream().allMatch(GossipWait::isPlayedOut)) {
       play(List.of());
     }
   }
@@ -212,14 +224,19 @@ record Navigator(
   /// Plays the steps of the scene's next press.
   private void playPlanned() {
     var run = script.live();
+    playUpTo(run.presses().get(Press.indexAt(run.presses(), run.planned() + 1, 0)).taken());
+  }
+
+  /// Plays the scene's steps until `count` of them are taken.
+  void playUpTo(int count) {
+    var run = script.live();
     var steps = run.scene().steps();
     if (run.planned() > run.taken()) {
       listener.get().say(TEXTS.phrase("story.stuck"));
       return;
     }
     run.slot.setSaid(run.planned(), script.said());
-    var press = run.presses().get(Press.indexAt(run.presses(), run.planned() + 1, 0));
-    play(steps.subList(run.planned(), press.taken()));
+    play(steps.subList(run.planned(), count));
   }
 
   private void play(List<Story.Entry> steps) {
@@ -228,6 +245,7 @@ record Navigator(
     var wait = timing.longestWait(steps);
     var laterPress = queue.laterPress();
     int wanted = run.planned() + steps.size();
+    boolean isHeld = run.isHeld(run.planned());
     run.setPlanned(wanted);
     queue.start(
         new Job<>(
@@ -235,7 +253,7 @@ record Navigator(
             TEXTS.get("story.playing"),
             () -> clusters.patience().plus(wait),
             () -> {
-              timing.playPress(steps, laterPress);
+              timing.playPress(steps, isHeld, laterPress);
               return CompletableFuture.completedFuture(steps);
             },
             new Callback<>(

@@ -69,6 +69,22 @@ public final class Outline {
         .anyMatch(it -> it.content() instanceof Cue.Words);
   }
 
+  /// Whether the place shown is in a story with words, or in a detour from one.
+  boolean isInLecture() {
+    return (left != null || place.run().scene().isStory())
+        && scenes().stream().flatMap(it -> it.cues().stream()).anyMatch(Cue::hasWords);
+  }
+
+  /// The presses of the story's scene whose steps the scene shown repeats, from the one at which
+  /// the user left it; empty if it repeats none.
+  public List<Press> repeatedPresses() {
+    if (left == null || !place.run().slot.beganWithSteps()) {
+      return List.of();
+    }
+    var presses = script.runOf(left).map(Run::presses).orElseGet(left.scene()::presses);
+    return presses.subList(pressesSoFar().size() - 1, presses.size());
+  }
+
   Slot slot(int scene) {
     return listed.get(scene);
   }
@@ -126,7 +142,7 @@ public final class Outline {
   public int pressIndex() {
     var run = place.run();
     int taken = Math.min(place.taken(), run.planned());
-    return Press.indexAt(run.presses(), taken, run.slot.said(taken));
+    return Press.indexAt(run.presses(), taken, run.said(taken));
   }
 
   /// The story's presses up to the one that is shown, or after which the user improvised, even if

@@ -76,7 +76,9 @@ public record RecordedScene(
     FastForward.introduce(recorder.cluster());
     for (var press : presses) {
       recorder.playUpTo(scene.first() + press.taken());
-      positions.add(press.hasWords() ? positions.getLast() : recorder.position());
+      boolean isWordsOnly =
+          press.hasWords() && presses.get(positions.size() - 1).taken() == press.taken();
+      positions.add(isWordsOnly ? positions.getLast() : recorder.position());
     }
     return new RecordedScene(
         new Scene(Scene.Kind.STORY, setup, scene.steps(), scene.cues(), scene),

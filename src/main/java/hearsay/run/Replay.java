@@ -1,10 +1,9 @@
 package hearsay.run;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.verdict.Settling;
+import hearsay.journal.steps.ExplicitPauses;
 import hearsay.story.Press;
 import hearsay.story.Story;
 import java.util.ArrayList;
@@ -38,17 +37,17 @@ record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) 
     if (scene.isStory()) {
       int planned = Math.min(taken, run.planned());
       var own =
-          planned < taken && fitsStory(run)
-              ? entries(run).subList(planned, taken)
-              : List.<Story.Entry>of();
-      return Optional.of(new Replay(scene, planned, run.slot.said(planned), own));
+          planned < taken && fitsStory(run) ? entries(run, planned, taken) : List.<Story.Entry>of();
+      return Optional.of(new Replay(scene, planned, run.said(planned), own));
     }
     if (!fitsStory(run)) {
       return Optional.empty();
     }
     var setup = scene.setup().at(run.before(0).snapshot());
-    var steps = Stream.concat(entries(run).stream(), run.unplayed().stream()).toList();
-    return Optional.of(new Replay(new Scene(Scene.Kind.USER, setup, steps), taken, 0, List.of()));
+    var steps =
+        Stream.concat(entries(run, 0, run.taken()).stream(), run.unplayed().stream()).toList();
+    int shown = entries(run, 0, Math.min(taken, run.taken())).size();
+    return Optional.of(new Replay(new Scene(Scene.Kind.USER, setup, steps), shown, 0, List.of()));
   }
 
   private static boolean fitsStory(Run run) {
@@ -72,16 +71,24 @@ record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) 
         .sum();
   }
 
-  /// As in a copied story, a step is concurrent if the gossip before it had not settled.
-  private static List<Story.Entry> entries(Run run) {
+  /// Returns a range of a run's steps, with the pauses and the concurrency of a copied story.
+  private static List<Story.Entry> entries(Run run, int from, int to) {
+    var steps =
+        ExplicitPauses.among(
+            run.steps().subList(from, to),
+            run.isHeld(from),
+            run.journal(),
+            run.before(to).position());
     var entries = new ArrayList<Story.Entry>();
     var before = ClusterSnapshot.EMPTY;
-    for (var taken : run.steps()) {
+    for (var taken : steps) {
       before = run.journal().snapshotAt(taken.begin(), before);
       entries.add(
           taken.step() instanceof Step.Intercept(var action, var link, _)
-              ? new Story.Entry(new Step.Intercept(action, link, null), true, taken.name())
-              : new Story.Entry(taken.step(), !Settling.isSettled(before), taken.name()));
+              ? new Story.Entry(
+                  new Step.Intercept(action, link, null), !before.isPaused(), taken.name())
+              : new Story.Entry(
+                  taken.step(), ExplicitPauses.isConcurrent(taken.step(), before), taken.name()));
     }
     return entries;
   }
@@ -90,13 +97,13 @@ record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) 
     return Stream.concat(scene.steps().stream().limit(planned), improvised.stream()).toList();
   }
 
-  /// The words stay behind, because they describe what the story's own rule does.
-  Replay withRule(Rule rule) {
-    return new Replay(
-        new Scene(scene.kind(), scene.setup().withRule(rule), scene.steps()),
-        planned,
-        0,
-        improvised);
+  /// Returns this moment in a scene of the user's own with another setup. The words stay behind,
+  /// because they describe what happens with the story's setup.
+  ///
+  /// @param keepsRest whether the scene's later steps come along
+  Replay variation(ClusterSettings setup, boolean keepsRest) {
+    var all = keepsRest && improvised.isEmpty() ? scene.steps() : steps();
+    return new Replay(new Scene(Scene.Kind.USER, setup, all), steps().size(), 0, List.of());
   }
 
   /// Prepares a comparison of the setups `own` and `other`. A setting in which they differ keeps

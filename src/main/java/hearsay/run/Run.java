@@ -11,6 +11,7 @@ import hearsay.journal.steps.RunStart;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.StoryBookmarks;
 import hearsay.journal.steps.TakenStep;
+import hearsay.story.Cue;
 import hearsay.story.Press;
 import hearsay.story.Story;
 import java.util.List;
@@ -55,6 +56,9 @@ public final class Run {
 
   /// The runs whose later steps an action has replaced, by the number of steps before that action.
   final NavigableMap<Integer, Run> replaced = new TreeMap<>();
+
+  /// The stage that was shown, by the journal position at which it was noted.
+  private final NavigableMap<Long, Cue.Show> stages = new TreeMap<>();
 
   private final Journal journal;
   private final StepLog log;
@@ -136,6 +140,7 @@ public final class Run {
     next.bookmarks = bookmarks.stream().filter(it -> it.position() <= position).toList();
     next.savedBookmarks = savedBookmarks;
     next.rows = rows;
+    next.stages.putAll(stages.headMap(position, true));
     next.replaced.putAll(replaced.headMap(taken, false));
     return next;
   }
@@ -242,6 +247,23 @@ public final class Run {
     isAdapted = true;
   }
 
+  /// Counts the presses of words that have been shown after `taken` steps.
+  int said(int taken) {
+    return Math.max(slot.said(taken), saidAtOnce(taken));
+  }
+
+  /// Counts the words that are shown in the same press as the last of `taken` steps, which is then
+  /// a `pause` or `play`.
+  int saidAtOnce(int taken) {
+    var press = presses.get(Press.indexAt(presses, taken, 0));
+    return taken <= planned && press.taken() == taken ? press.said() : 0;
+  }
+
+  /// Whether the scene's own `pause` is in effect after `taken` steps.
+  public boolean isHeld(int taken) {
+    return Story.isPausedAfter(scene.steps().subList(0, Math.min(taken, planned)));
+  }
+
   /// Returns the steps that remain after *Back*. A story's concurrent steps are one press.
   int pressBefore(int taken) {
     return scene.isStory() && taken <= planned
@@ -336,6 +358,19 @@ public final class Run {
   Optional<Place> counterpartAt(long position) {
     return counterpartAt(
         position, journal.find(position - 1).map(JournalEntry::wallMillis).orElse(0L));
+  }
+
+  /// Notes the stage that is shown from now on.
+  void noteStage(Cue.Show stage) {
+    if (!stage.equals(stageAt(journal.end()))) {
+      stages.put(journal.end(), stage);
+    }
+  }
+
+  /// Steps that were played before the run was shown count as on its first stage.
+  Cue.@Nullable Show stageAt(long position) {
+    var noted = Optional.ofNullable(stages.floorEntry(position)).orElseGet(stages::firstEntry);
+    return noted == null ? null : noted.getValue();
   }
 
   public RowOrder rows() {

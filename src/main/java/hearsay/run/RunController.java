@@ -6,7 +6,6 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capabilities;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -251,6 +250,7 @@ public final class RunController implements AutoCloseable {
   private <T> void start(
       Job.Kind kind, String label, Action<CompletableFuture<T>> action, Callback<T> callback) {
     var sides = new StepTargets(engines());
+    noteStage();
     queue.start(new Job<>(kind, label, clusters::patience, () -> action.run(sides), callback));
   }
 
@@ -275,6 +275,11 @@ public final class RunController implements AutoCloseable {
         atEnd.run();
       }
     });
+  }
+
+  /// Plays the next planned steps of the running cluster, even if they are only a part of a press.
+  void play(int steps) {
+    submit(() -> navigator.playUpTo(script.live().planned() + steps));
   }
 
   /// Shows that the story has ended, until the next move or step.
@@ -397,7 +402,12 @@ public final class RunController implements AutoCloseable {
 
   /// Writes all scenes of the story shown. It belongs in a press.
   public StoryDraft draft() {
+    noteStage();
     return DraftWriter.write(script);
+  }
+
+  private void noteStage() {
+    listener.stage().filter(_ -> script.isLive()).ifPresent(script.live()::noteStage);
   }
 
   /// Replaces the story shown by an edited [#draft], and returns to the same place in it.
@@ -461,16 +471,39 @@ public final class RunController implements AutoCloseable {
     });
   }
 
-  /// Plays the steps up to the place shown under another rule, or runs `otherwise` if it cannot.
-  public void replayUnder(Rule rule, Runnable otherwise) {
-    submit(() ->
-        replay()
-            .map(it -> it.withRule(rule))
-            .ifPresentOrElse(
-                it ->
-                    launcher.startAgain(
-                        launcher.launch(new Slot(it.scene()), it, _ -> {}), () -> {}),
-                otherwise));
+  /// Plays the steps up to the place shown again with another setup. *Back* returns at once, and so
+  /// does *Next* in a lecture. Anywhere else, *Next* first plays the later steps.
+  ///
+  /// @param change derives the new setup from the scene's, or throws an [IllegalArgumentException]
+  ///   that tells the user why it cannot
+  /// @param otherwise takes the reason why the steps cannot be played; empty if there are none
+  public void vary(
+      UnaryOperator<ClusterSettings> change, Runnable done, Consumer<String> otherwise) {
+    submit(() -> {
+      var run = script.place().run();
+      if (run.taken() == 0 || run.scene().kind() == Scene.Kind.LESSON || !abilities().isBuiltIn()) {
+        otherwise.accept("");
+        return;
+      }
+      Replay variation;
+      try {
+        var replay =
+            replay().orElseThrow(() -> new IllegalArgumentException(TEXTS.get("variation.large")));
+        variation =
+            replay.variation(change.apply(replay.scene().setup()), !script.outline().isInLecture());
+      } catch (IllegalArgumentException unsuited) {
+        otherwise.accept(Callback.reason(unsuited));
+        return;
+      }
+      Consumer<String> giveUp =
+          reason -> {
+            navigator.discardVariation();
+            submit(() -> otherwise.accept(reason));
+          };
+      launcher.startAgain(
+          launcher.launch(Slot.ofVariation(variation), variation, _ -> {}),
+          () -> script.live().refusal().ifPresentOrElse(giveUp, done));
+    });
   }
 
   /// Begins a comparison. Both sides play the steps up to the place shown, and *Next* plays the

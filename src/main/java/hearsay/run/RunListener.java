@@ -2,6 +2,7 @@ package hearsay.run;
 
 import hearsay.base.text.Phrase;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.story.Cue;
 import java.util.Optional;
 
 /// Whoever shows the run of a [RunController]. All methods are called on the owner's thread.
@@ -29,6 +30,11 @@ public interface RunListener {
 
   /// Returns why earlier moments may only be looked at, as in a lesson; empty if the user may act.
   default Optional<String> pastLock() {
+    return Optional.empty();
+  }
+
+  /// The stage on screen, which a story made of the user's steps will show; empty without a window.
+  default Optional<Cue.Show> stage() {
     return Optional.empty();
   }
 

@@ -82,6 +82,7 @@ public final class Script {
     shown = run;
     position = to;
     interlude = isOther ? null : interlude;
+    run.slot.noteShown(place().taken());
     if (isOther && slots.contains(run.slot)) {
       current = run.slot;
       if (slots.indexOf(current) < slots.indexOf(story().entry)) {
@@ -151,9 +152,9 @@ public final class Script {
         taken < left.taken()
             || !left.unplayed().isEmpty()
             || hasWordsLeft(left)
-            || !following.isEmpty();
-    left.setExit(
-        new Exit(taken, left.slot.said(taken), !isOpened && run.scene().steps().isEmpty()));
+            || !following.isEmpty()
+            || (run.slot.isVariation() && left.scene().source() != null);
+    left.setExit(new Exit(taken, left.said(taken), !isOpened && run.scene().steps().isEmpty()));
     if (!isOpened
         && left.title().isEmpty()
         && left.scene().kind() != Scene.Kind.LESSON
@@ -294,13 +295,13 @@ public final class Script {
   }
 
   private static boolean hasWordsLeft(Run run) {
-    return run.slot.said(run.planned()) < run.scene().wordsAfter(run.planned());
+    return run.said(run.planned()) < run.scene().wordsAfter(run.planned());
   }
 
   /// Counts the presses of words that have been shown since the latest step.
   int said() {
     int taken = place().taken();
-    return Math.min(shown.slot.said(taken), wordsAfter(taken));
+    return Math.min(shown.said(taken), wordsAfter(taken));
   }
 
   /// Counts the presses of words that *Next* passes after `taken` steps of the run shown.

@@ -14,6 +14,8 @@ final class Slot {
   private @Nullable WrittenRun written;
   private OpenStory story = new OpenStory();
   private boolean isDetour;
+  private boolean isVariation;
+  private int entry = -1;
   private @Nullable Variant comparison;
   private int said;
   private int saidAfter;
@@ -21,6 +23,27 @@ final class Slot {
   Slot(Scene scene) {
     beganWithSteps = !scene.steps().isEmpty();
     replay = Replay.startOf(scene);
+  }
+
+  /// Returns the slot of a scene that repeats the one before it with another setup.
+  static Slot ofVariation(Replay replay) {
+    var slot = new Slot(replay.scene());
+    slot.isVariation = true;
+    slot.entry = replay.planned();
+    return slot;
+  }
+
+  boolean isVariation() {
+    return isVariation;
+  }
+
+  /// Whether the user entered a variation after `taken` steps, and has seen no earlier one.
+  boolean isEntry(int taken) {
+    return taken == entry;
+  }
+
+  void noteShown(int taken) {
+    entry = taken < entry ? -1 : entry;
   }
 
   /// Whether the scene had a plan from the start, and not only since [#keepStepsOf].

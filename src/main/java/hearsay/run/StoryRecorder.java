@@ -105,12 +105,13 @@ public final class StoryRecorder implements AutoCloseable {
   private void play(List<Story.Entry> group) throws IOException, StoryException {
     int before = run.script().live().taken();
 
-    run.next(() -> {});
     if (group.getFirst().command() instanceof Command.StartOver) {
+      run.next(() -> {});
       Callback.rethrow(failure);
       bookmarks.clear();
       return;
     }
+    run.play(group.size());
     try {
       Callback.rethrow(failure);
     } catch (IllegalArgumentException | ClusterTimeout refused) {
@@ -118,7 +119,7 @@ public final class StoryRecorder implements AutoCloseable {
       throw story.refused(index, String.valueOf(refused.getMessage()));
     }
     int last = played + group.size() - 1;
-    if (!settle.test(cluster())) {
+    if (!GossipWait.awaitHeld(cluster()) && !settle.test(cluster())) {
       throw run.latest().rounds().isOn() ? story.outOfRounds(last) : story.unsettled(last);
     }
     cluster().flushLogs();

@@ -26,9 +26,6 @@ public final class StoryTiming {
   /// How long a message may take to cross its socket.
   private static final Duration SOCKET_LIMIT = Duration.ofSeconds(10);
 
-  /// How long a concurrent step waits for earlier messages to cross their sockets.
-  private static final Duration SENDING_LIMIT = Duration.ofSeconds(2);
-
   /// How long a message may take to be sent in answer to others, in addition to the hops.
   private static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
 
@@ -60,6 +57,7 @@ public final class StoryTiming {
 
   private static boolean needsDelay(Story.Entry step) {
     return step.command() instanceof Step.Intercept
+        || step.command() instanceof Step.Pause
         || step.command().updates().size() > (step.isConcurrent() ? 0 : 1);
   }
 
@@ -77,26 +75,44 @@ public final class StoryTiming {
 
   /// Plays steps on fresh clusters without the message delay. Returns why it stopped early, if so.
   Optional<Exception> playAll(List<Story.Entry> steps) {
-    boolean isHurried = !isManual(sides.main().settings(), steps);
-    long hopNanos = minHopNanos(steps);
-    if (isHurried) {
-      clusters.forEach(it -> it.time().setHopNanos(hopNanos));
+    int hurried = steps.size();
+    while (Story.isPausedAfter(steps.subList(0, hurried))) {
+      hurried--;
     }
-    var gossip = new GossipWait(hopNanos);
+    // The messages that a last pause holds need their whole delay, so they come after the hurry.
+    while (hurried > 0 && hurried < steps.size() && steps.get(hurried).isConcurrent()) {
+      hurried--;
+    }
     try {
-      for (var rest = steps; !rest.isEmpty(); ) {
-        var group = Story.firstGroup(rest);
-        rest = rest.subList(group.size(), rest.size());
-        play(group);
-        clusters.forEach(gossip::settle);
-        clusters.forEach(Cluster::flushLogs);
-      }
+      hurry(steps.subList(0, hurried));
+      playAndSettle(steps.subList(hurried, steps.size()), new GossipWait(0));
       return Optional.empty();
     } catch (IOException
         | IllegalArgumentException
         | ClusterTimeout
         | CompletionException refused) {
       return Optional.of(refused);
+    }
+  }
+
+  private void playAndSettle(List<Story.Entry> steps, GossipWait gossip) throws IOException {
+    for (var rest = steps; !rest.isEmpty(); ) {
+      var group = Story.firstGroup(rest);
+      rest = rest.subList(group.size(), rest.size());
+      play(group);
+      clusters.stream().filter(it -> !GossipWait.awaitHeld(it)).forEach(gossip::settle);
+      clusters.forEach(Cluster::flushLogs);
+    }
+  }
+
+  private void hurry(List<Story.Entry> steps) throws IOException {
+    boolean isHurried = !isManual(sides.main().settings(), steps);
+    long hopNanos = minHopNanos(steps);
+    if (isHurried) {
+      clusters.forEach(it -> it.time().setHopNanos(hopNanos));
+    }
+    try {
+      playAndSettle(steps, new GossipWait(hopNanos));
     } finally {
       for (var cluster : clusters) {
         if (isHurried) {
@@ -110,15 +126,32 @@ public final class StoryTiming {
 
   /// Plays the steps of one press. The gossip of the previous press finishes at full speed. Between
   /// its own steps, gossip keeps its pace until `isUrgent`.
-  void playPress(List<Story.Entry> steps, BooleanSupplier isUrgent) throws IOException {
-    clusters.forEach(GossipWait::hurry);
+  ///
+  /// @param wasHeld whether the story has paused before them. The user's own pause holds no gossip.
+  void playPress(List<Story.Entry> steps, boolean wasHeld, BooleanSupplier isUrgent)
+      throws IOException {
+    boolean isHeld = wasHeld;
+    finishGossip(isHeld);
     for (var rest = steps; !rest.isEmpty(); ) {
       var group = Story.firstGroup(rest);
       rest = rest.subList(group.size(), rest.size());
       play(group, isUrgent);
+      for (var entry : group) {
+        isHeld = entry.command() instanceof Step.OnTime it ? it instanceof Step.Pause : isHeld;
+      }
       if (!rest.isEmpty()) {
         watch(group.getLast().command(), isUrgent);
-        clusters.forEach(GossipWait::hurry);
+        finishGossip(isHeld);
+      }
+    }
+  }
+
+  private void finishGossip(boolean isHeld) {
+    for (var cluster : clusters) {
+      if (isHeld && GossipWait.awaitHeld(cluster)) {
+        cluster.flushLogs();
+      } else {
+        GossipWait.hurry(cluster);
       }
     }
   }
@@ -134,7 +167,7 @@ public final class StoryTiming {
                 || now.isPaused()
                 || (!cluster.isJoining() && GossipWait.isOver(now)),
         hop.multipliedBy(WATCHED_HOPS));
-    if (!(step instanceof Step.SetManual)) {
+    if (!(step instanceof Step.SetManual || step instanceof Step.Pause)) {
       GossipWait.await(cluster, _ -> isUrgent.getAsBoolean(), hop);
     }
   }
@@ -163,15 +196,20 @@ public final class StoryTiming {
   }
 
   private void play(List<Story.Entry> group, BooleanSupplier isUrgent) throws IOException {
-    clusters.forEach(Cluster::finishJoining);
+    if (!(group.getFirst().command() instanceof Step.OnTime)) {
+      clusters.forEach(Cluster::finishJoining);
+    }
     boolean isSingle = group.size() == 1 && !(group.getFirst().command() instanceof Step.Intercept);
     var frozen = isSingle ? List.<Cluster>of() : clusters;
     frozen.forEach(cluster -> cluster.clock().freeze());
     try {
       for (var entry : group) {
-        clusters.forEach(it -> it.startups().finish());
+        if (!(entry.command() instanceof Step.OnTime)) {
+          clusters.forEach(it -> it.startups().finish());
+        }
         if (entry.isConcurrent()) { // or a crash would race with the sockets
-          frozen.forEach(it -> GossipWait.await(it, _ -> it.awaitsOnlyDelays(), SENDING_LIMIT));
+          frozen.forEach(
+              it -> GossipWait.await(it, _ -> it.awaitsOnlyDelays(), GossipWait.SENDING_LIMIT));
         }
         if (entry.command() instanceof Step.Intercept it) {
           clusters.forEach(cluster -> awaitMessage(cluster, it.link(), isUrgent));
@@ -217,13 +255,18 @@ public final class StoryTiming {
     }
   }
 
-  /// Lets the time of a frozen cluster run.
+  /// Lets the time of a frozen cluster run, even if it is paused.
   private static void runUntil(Cluster cluster, Predicate<ClusterSnapshot> condition) {
+    boolean wasPaused = cluster.clock().isStopped();
+    cluster.time().resume();
     cluster.clock().unfreeze();
     try {
       GossipWait.await(cluster, condition, answerLimit(cluster));
     } finally {
       cluster.clock().freeze();
+      if (wasPaused) {
+        cluster.time().pause();
+      }
     }
   }
 

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 sealed interface WrittenRun {
   /// A run as a story.
   ///
-  /// @param taken how many of the run's steps it holds, some of which may have become its setup
+  /// @param taken how many of the run's steps it holds, some of which may have become its setup. It
+  ///   also holds the user's pauses, which were no steps.
   /// @param insertion the steps that it adds to a scene of the open story; null if it played none,
   ///   or one that a comparison had changed
   record Text(Story story, int taken, boolean dependsOnTiming, @Nullable Insertion insertion)
@@ -44,7 +45,7 @@ sealed interface WrittenRun {
       return null; // the user has taken the steps back
     }
     try {
-      var text = StoryWriter.of(run.journal(), run.before(taken).position());
+      var text = StoryWriter.of(run.journal(), run.before(taken).position(), run::stageAt);
       var insertion =
           source == null || run.isAdapted() ? null : insertion(run, source, taken, isAfterClicks);
       return new Text(Story.parse(text.file()), taken, text.dependsOnTiming(), insertion);
@@ -61,7 +62,7 @@ sealed interface WrittenRun {
     int said =
         !isAfterClicks && planned == scene.steps().size()
             ? scene.wordsAfter(planned)
-            : Math.min(run.slot.said(planned), scene.wordsAfter(planned));
+            : Math.min(run.said(planned), scene.wordsAfter(planned));
     int words = scene.wordsBefore(planned) + said;
     // The run's scene lacks the steps that were refused and skipped.
     int steps = 0;
@@ -75,6 +76,13 @@ sealed interface WrittenRun {
             .map(Cue::after)
             .reduce(steps, Math::max);
     return StoryWriter.insertion(
-        run.journal(), run.steps().subList(0, taken), planned, source, steps, words);
+        run.journal(),
+        run::stageAt,
+        run.steps().subList(0, taken),
+        run.before(taken).position(),
+        planned,
+        source,
+        steps,
+        words);
   }
 }

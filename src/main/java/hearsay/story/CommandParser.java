@@ -171,8 +171,8 @@ public final class CommandParser {
       case "drop" -> isAtLink() ? intercept(Action.DROP) : new Step.Drop(message(), receiver());
       case "duplicate" ->
           isAtLink() ? intercept(Action.DUPLICATE) : new Step.Duplicate(message(), receiver());
-      case "pause" -> new Command.Pause();
-      case "play" -> new Command.Play();
+      case "pause" -> new Step.Pause();
+      case "play" -> new Step.Play();
       case "wait" -> line.takeIf("until") ? new Command.Wait(condition()) : new Command.Wait();
       default -> new Command.Remember(line.word("a name for the snapshot").text());
     };

@@ -2,6 +2,7 @@ package hearsay.story;
 
 import hearsay.journal.spacetime.EventLabels;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -45,6 +46,11 @@ public record Cue(int after, Content content, int line) {
   /// `show`, which applies from the next press on. At a scene's start or end, it applies at once.
   public record Show(Stage stage, EventLabels labels) implements Content {
     static final Show DEFAULT = new Show(Stage.GRAPH, EventLabels.NONE);
+
+    String notation() {
+      var suffix = labels == EventLabels.NONE ? "" : " " + labels;
+      return (StoryParser.SHOW + " " + stage + suffix).toLowerCase(Locale.ROOT);
+    }
   }
 
   /// Consecutive `board:` lines, which apply from the next press on, or at a scene's start at once.

@@ -28,7 +28,8 @@ public record Press(
   public enum Kind {
     /// Enters the scene.
     SCENE,
-    /// Plays a step and those that are concurrent with it, or all the steps of a caption.
+    /// Plays a step and those that are concurrent with it, or all the steps of a caption. Like
+    /// words, it first plays any `pause` and `play` before it.
     STEP,
     SAY,
     ASK
@@ -60,6 +61,11 @@ public record Press(
   /// Whether this is a `say:` or an `ask:`.
   public boolean hasWords() {
     return said > 0;
+  }
+
+  public Press withoutBoard() {
+    return new Press(
+        kind, text, taken, said, note, show, isConcealed, Cue.Board.NONE, question, lectureTitle);
   }
 
   /// What the class reads. The lecture's title takes the place of its first scene's.

@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,9 @@ final class PressBuilder {
       }
     }
     addStepsUpTo(steps.size());
+    if (drafts.getLast().taken < steps.size()) { // a last `play` has no later press to go with
+      add(new Draft(Press.Kind.STEP, "", steps.size(), 0));
+    }
     drafts.getLast().show = show;
     for (int index = 0; index < drafts.size(); index++) {
       if (!drafts.get(index).choices.isEmpty()) {
@@ -84,7 +88,8 @@ final class PressBuilder {
       }
       case Cue.Words(var text, boolean isQuestion, var choices) -> {
         var kind = isQuestion ? Press.Kind.ASK : Press.Kind.SAY;
-        add(new Draft(kind, text, last.taken, last.said + 1));
+        int taken = Math.max(last.taken, cue.after());
+        add(new Draft(kind, text, taken, taken == last.taken ? last.said + 1 : 1));
         drafts.getLast().choices = choices;
         drafts.forEach(it -> it.isConcealed |= isQuestion && it.taken == last.taken);
       }
@@ -101,9 +106,14 @@ final class PressBuilder {
     draft.board = board;
   }
 
+  /// `pause` and `play` are left to the press that follows them.
   private void addStepsUpTo(int count) {
-    while (drafts.getLast().taken < count) {
-      add(new Draft(Press.Kind.STEP, "", endOfGroup(drafts.getLast().taken), 0));
+    for (int step = drafts.getLast().taken; step < count; ) {
+      var group = steps.subList(step, endOfGroup(step));
+      step += group.size();
+      if (!group.stream().allMatch(it -> it.command() instanceof Step.OnTime)) {
+        add(new Draft(Press.Kind.STEP, "", step, 0));
+      }
     }
   }
 

@@ -68,7 +68,7 @@ final class StepPhrases {
       lose 11% on n4-n5; lose 11% everywhere; crash n1; restart n1; join; join 11; leave n3
       erase n1; clock n1 correct; clock n1 11 s fast; clock n1 11 s slow
       amnesia on; amnesia off; manual on; manual off; crash discovery; restart discovery
-      gossip tree; gossip push stop after 13; gossip push fanout 11 stop after 13\
+      gossip tree; gossip push stop after 13; gossip push fanout 11 stop after 13; pause; play\
       """;
 
   /// The words of menus and buttons, where they differ from those of [StepText].

@@ -187,6 +187,15 @@ public record Story(
     return entries.subList(0, end);
   }
 
+  /// Whether a `pause` holds the messages after these steps of a scene.
+  public static boolean isPausedAfter(List<Entry> steps) {
+    return steps.reversed().stream()
+        .map(Entry::command)
+        .filter(Step.OnTime.class::isInstance)
+        .limit(1)
+        .anyMatch(Step.Pause.class::isInstance);
+  }
+
   public ProcessNames names() {
     return new ProcessNames(opening.names());
   }

@@ -33,6 +33,7 @@ final class StoryBuilder {
   private boolean hasRounds;
   private boolean hasQuorums;
   private boolean isAfterWait;
+  private boolean isPaused;
   private int highestNode = 1;
 
   StoryBuilder(Opening opening, Mistakes mistakes) {
@@ -101,7 +102,7 @@ final class StoryBuilder {
       messages = new LookAhead(hasQuorums);
     }
     boolean isConcurrent =
-        (isMarkedConcurrent || command instanceof Step.Intercept)
+        (isMarkedConcurrent || (command instanceof Step.Intercept && !isPaused))
             && !(holdsMessages()
                 || isAfterWait
                 || isEmpty()
@@ -118,6 +119,7 @@ final class StoryBuilder {
         resolved.add(command);
         offsetsMillis.clear();
         eventNames.clear();
+        isPaused = false;
       }
       case Command _ ->
           throw StoryException.of(ErrorKind.SYNTAX, "story.lesson", Printable.shortened(text));
@@ -173,6 +175,7 @@ final class StoryBuilder {
     }
     switch (step) {
       case Step.SetClock(var node, long millis) -> offsetsMillis.put(node, millis);
+      case Step.OnTime it -> isPaused = it instanceof Step.Pause;
       case Step.SetConsistency(var levels) -> hasQuorums = !levels.isEventual();
       case Step.SetGossip(var mode) -> hasRounds = mode.hasRounds();
       case Step.SetManual(boolean isOn) -> {
@@ -239,7 +242,7 @@ final class StoryBuilder {
         case Step.Update it -> waiting += it.receivers().size();
         case Step.Send it -> waiting += it.receivers().size();
         case Step.Deliver _, Step.Drop _ -> waiting--;
-        case Step.Duplicate _, Step.DeliverCopy _, Step.Merge _, Step.Local _ -> {}
+        case Step.Duplicate _, Step.DeliverCopy _, Step.Merge _, Step.Local _, Step.OnTime _ -> {}
         case Command _ -> {
           return;
         }

@@ -11,10 +11,10 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.steps.ExplicitPauses;
 import hearsay.journal.steps.ExplicitRounds;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
-import hearsay.journal.verdict.Settling;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,10 +40,17 @@ public final class StoryWriter {
   /// @param dependsOnTiming whether playing it may end differently from the run
   public record Text(String line, String file, boolean dependsOnTiming) {}
 
+  /// The stages on which a run was shown.
+  public interface Stages {
+    /// Returns the stage at a journal position, or null if it is unknown.
+    Cue.@Nullable Show at(long position);
+  }
+
   private record Line(String command, boolean isShort) {}
 
   private final Journal journal;
   private final List<TakenStep> taken;
+  private final Stages stages;
   private final List<Line> lines = new ArrayList<>();
 
   /// The messages to keep, by their receivers. An empty list stands for all neighbours.
@@ -58,7 +65,11 @@ public final class StoryWriter {
   private int position;
   private int highestNode;
 
-  private StoryWriter(Journal journal, List<TakenStep> taken) {
+  /// The stage that the lines so far show, if they have chosen one.
+  private Cue.@Nullable Show stage;
+
+  private StoryWriter(Journal journal, List<TakenStep> taken, Stages stages) {
+    this.stages = stages;
     this.journal = journal;
     this.taken = taken;
   }
@@ -67,6 +78,11 @@ public final class StoryWriter {
   ///
   /// @throws StoryException with the reason, if no story can hold the run
   public static Text of(Journal journal, long position) throws StoryException {
+    return of(journal, position, _ -> null);
+  }
+
+  /// Like the other overload, with `show` lines.
+  public static Text of(Journal journal, long position, Stages stages) throws StoryException {
     var end = journal.snapshotAt(Math.clamp(position, journal.begin(), journal.end()));
     if (end.isTraced()) {
       throw StoryException.of("run.trace");
@@ -76,12 +92,13 @@ public final class StoryWriter {
     }
     long seed = seed(journal, end);
     var all = StepLog.of(journal).stream().filter(it -> it.begin() < position).toList();
+    var own = all.subList(countSetup(journal, all, seed), all.size());
     var taken =
-        ExplicitRounds.among(all.subList(countSetup(journal, all, seed), all.size()), journal);
+        ExplicitRounds.among(ExplicitPauses.among(own, false, journal, end.position()), journal);
     var start = taken.isEmpty() ? end : journal.snapshotAt(taken.getFirst().begin());
     try {
       StoryBuilder.requireRoom(taken.size() - 1);
-      var text = new StoryWriter(journal, taken).write(start, seed, end);
+      var text = new StoryWriter(journal, taken, stages).write(start, seed, end);
       Story.parse(text.line()); // applies the limits
       return text;
     } catch (StoryException tooLarge) {
@@ -93,21 +110,33 @@ public final class StoryWriter {
   /// The run must fit in a story; see [#of].
   ///
   /// @param all the journal's steps, up to the last one to write
+  /// @param until the position up to which the user's pauses count
   /// @param first the index of the first one to write
   /// @param steps see [Insertion], also for `words`
   public static Insertion insertion(
-      Journal journal, List<TakenStep> all, int first, Lecture.Part scene, int steps, int words) {
+      Journal journal,
+      Stages stages,
+      List<TakenStep> all,
+      long until,
+      int first,
+      Lecture.Part scene,
+      int steps,
+      int words) {
+    boolean wasPaused = Story.isPausedAfter(scene.steps().subList(0, steps));
     int context = Math.min(first, 1); // rounds may have passed since the step before
-    var taken =
-        ExplicitRounds.among(all.subList(first - context, all.size()), journal).stream()
-            .skip(context)
-            .toList();
+    var clicked = new ArrayList<>(all.subList(first - context, first));
+    clicked.addAll(ExplicitPauses.among(all.subList(first, all.size()), wasPaused, journal, until));
+    var taken = ExplicitRounds.among(clicked, journal).stream().skip(context).toList();
     var planned = scene.steps().stream().map(it -> (Step) it.command()).toList();
     var own = taken.stream().map(TakenStep::step).toList();
     var later = planned.subList(steps, planned.size());
     var start = journal.snapshotAt(taken.getFirst().begin());
     var end = journal.snapshotAt(taken.getLast().end(), start);
-    var writer = new StoryWriter(journal, taken);
+    var writer = new StoryWriter(journal, taken, stages);
+    var shown = scene.presses().get(Press.indexAt(scene.presses(), steps, 0)).show();
+    // A scene that has left the stage to the user goes on doing so.
+    var usual = shown == null && !planned.isEmpty() ? stages.at(start.position()) : shown;
+    writer.stage = usual;
     writer.position = scene.first() + steps;
     // The window's clock is far ahead of the default times, so later updates would lose.
     writer.omitsTimes =
@@ -116,6 +145,13 @@ public final class StoryWriter {
             && own.stream().noneMatch(Step.SetClock.class::isInstance);
     writer.rename(own, later, Stream.concat(sentBy(planned).stream(), waiting(end).stream()));
     writer.writeSteps();
+    if (!later.isEmpty()) { // the rest of the scene plays as it did
+      var times = own.stream().filter(Step.OnTime.class::isInstance).toList();
+      if (!times.isEmpty() && (times.getLast() instanceof Step.Pause) != wasPaused) {
+        writer.add(wasPaused ? new Step.Pause() : new Step.Play(), "", false);
+      }
+      writer.show(usual);
+    }
     var known =
         Stream.of(sentBy(planned), sentBy(own), waiting(start)).flatMap(List::stream).toList();
     boolean takesNumbers =
@@ -169,8 +205,9 @@ public final class StoryWriter {
         .anyMatch(step -> step instanceof Step.OnMessage it && !known.contains(it.message()));
   }
 
-  /// Counts the first steps, which become the setup. A cluster that was resized for rounds starts
-  /// at its new size, if that gives the same names and links.
+  /// Counts the first steps, which become the setup. A cluster that was shrunk, or resized for
+  /// rounds, starts at its new size if that gives the same names and links. Any other join is worth
+  /// watching.
   private static int countSetup(Journal journal, List<TakenStep> taken, long seed) {
     var steps = taken.stream().map(TakenStep::step).toList();
     int settings = (int) steps.stream().takeWhile(StoryWriter::isSetup).count();
@@ -194,7 +231,8 @@ public final class StoryWriter {
                 .links()
                 .keySet()
                 .equals(Set.copyOf(Topology.parse(shaped.topology()).links(names, seed)));
-    return shaped.rounds().isOn() && isAsNew ? shaping : settings;
+    boolean hasJoin = steps.stream().limit(shaping).anyMatch(Step.Join.class::isInstance);
+    return (shaped.rounds().isOn() || !hasJoin) && isAsNew ? shaping : settings;
   }
 
   /// Whether the step belongs to the setup if no other comes before it.
@@ -232,6 +270,9 @@ public final class StoryWriter {
         !setup.consistency().isEventual()
             || taken.stream().anyMatch(it -> LookAhead.leavesNamesOpen(it.step(), isManual(it)));
     writeSteps();
+    if (!taken.isEmpty()) {
+      show(stages.at(end.position()));
+    }
     var rule = start.rule().isCustom() ? null : start.rule();
     var opening = Opening.write(rule, needsSeed(setup) ? seed : null, setup, highestNode);
     // A file always states its nodes, so that correcting a step cannot resize the cluster.
@@ -280,7 +321,11 @@ public final class StoryWriter {
       var before = journal.snapshotAt(part.get(i).begin(), after);
       after = journal.snapshotAt(part.get(i).end(), before);
       dependsOnTiming |= Timing.matters(step, before, after);
-      boolean isConcurrent = !Settling.isSettled(before) && !(step instanceof Step.Intercept);
+      boolean isConcurrent =
+          ExplicitPauses.isConcurrent(step, before) && !(step instanceof Step.Intercept);
+      if (!isConcurrent) {
+        show(stages.at(part.get(i).begin()));
+      }
       var later = steps.subList(i + 1, steps.size());
       var name = part.get(i).name();
       switch (step) {
@@ -304,6 +349,13 @@ public final class StoryWriter {
       lines.add(new Line(StoryParser.KEEP + " " + String.join(" ", messages) + receivers, false));
     });
     kept.clear();
+  }
+
+  private void show(Cue.@Nullable Show wanted) {
+    if (wanted != null && !wanted.equals(stage)) {
+      stage = wanted;
+      lines.add(new Line(wanted.notation(), false));
+    }
   }
 
   private Step withNewName(Step step) {

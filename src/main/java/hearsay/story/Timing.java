@@ -17,6 +17,9 @@ final class Timing {
 
   /// Decides from the moments before the step and after its immediate effects.
   static boolean matters(Step step, ClusterSnapshot before, ClusterSnapshot after) {
+    if (step instanceof Step.OnTime) {
+      return step instanceof Step.Pause && isInMotion(before);
+    }
     if (isInMotion(before) || step instanceof Step.Intercept) {
       return true;
     }

@@ -20,7 +20,7 @@ final class Usage {
           amnesia on; topology ring; start over; manual off; gossip push; round; round at n1
           hold n1->n2; receive n1->n2; drop m1 to n2; duplicate m1 to n2; keep m1 to n2
           rule versioned; nodes 5; seed 7; log on; bug sums; show diagram vector
-          names P Q R; meanwhile n2+1; crash discovery; restart discovery; erase n1\
+          pause; play; names P Q R; meanwhile n2+1; crash discovery; restart discovery; erase n1\
           """
               .split("; |\n", -1));
 

@@ -2,6 +2,7 @@ package hearsay.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.Cluster;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.CounterState;
@@ -86,7 +87,23 @@ public final class Lecturer implements AutoCloseable {
   }
 
   private void settle() {
-    new GossipWait(0).settle(run.engines().getFirst().asCluster());
+    if (!GossipWait.awaitHeld(cluster())) {
+      new GossipWait(0).settle(cluster());
+    }
+  }
+
+  /// Pauses as the window's button does.
+  void pause() {
+    cluster().time().pause();
+  }
+
+  void play() {
+    cluster().time().resume();
+    settle();
+  }
+
+  private Cluster cluster() {
+    return run.engines().getFirst().asCluster();
   }
 
   public Outline outline() {

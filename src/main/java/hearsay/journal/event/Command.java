@@ -13,8 +13,6 @@ public sealed interface Command
         Command.StoryStep,
         Command.StartExternalNode,
         Command.StartOver,
-        Command.Pause,
-        Command.Play,
         Command.Wait,
         Command.Remember {
   /// Counts the moves that a user needs for this command in manual mode. Settings are free.
@@ -76,20 +74,6 @@ public sealed interface Command
     @Override
     public String toString() {
       return rule == null ? "start over" : "start over with " + rule.notation();
-    }
-  }
-
-  record Pause() implements Command {
-    @Override
-    public String toString() {
-      return "pause";
-    }
-  }
-
-  record Play() implements Command {
-    @Override
-    public String toString() {
-      return "play";
     }
   }
 

@@ -44,7 +44,10 @@ public sealed interface Step extends Command {
 
   /// Whether the step applies during a gossip round. Any other step first lets the round end.
   default boolean interruptsRound() {
-    return this instanceof Cut || this instanceof Split || this instanceof Isolate;
+    return this instanceof Cut
+        || this instanceof Split
+        || this instanceof Isolate
+        || this instanceof OnTime;
   }
 
   /// A step with at most one message. Manual mode executes every update and every step on messages
@@ -458,6 +461,25 @@ public sealed interface Step extends Command {
     @Override
     public String toString() {
       return "gossip " + mode;
+    }
+  }
+
+  /// A step that stops or starts the cluster's time. The window's *Pause* is no step, so that a
+  /// presenter can pause without leaving the story; `ExplicitPauses` writes it as one.
+  sealed interface OnTime extends Step {}
+
+  /// Holds all messages and timers. The nodes still take steps.
+  record Pause() implements OnTime {
+    @Override
+    public String toString() {
+      return "pause";
+    }
+  }
+
+  record Play() implements OnTime {
+    @Override
+    public String toString() {
+      return "play";
     }
   }
 

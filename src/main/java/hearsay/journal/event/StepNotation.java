@@ -143,6 +143,7 @@ final class StepNotation {
       case Step.SetClock it -> List.of(it.node());
       case Step.Rewire _,
           Step.OnDiscovery _,
+          Step.OnTime _,
           Step.SetConsistency _,
           Step.Amnesia _,
           Step.SetGossip _,

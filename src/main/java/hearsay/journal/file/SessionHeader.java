@@ -62,7 +62,7 @@ record SessionHeader(
   /// that wait for their peers.
   static final int DISCOVERY_VERSION = 16;
 
-  /// The first version with erased disks.
+  /// The first version with erased disks, and with the steps `pause` and `play`.
   static final int ERASE_VERSION = 17;
 
   /// The newest format version. Whatever older releases cannot read gets the next number, either

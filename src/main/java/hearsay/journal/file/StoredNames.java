@@ -279,6 +279,8 @@ public final class StoredNames {
     subtype(Step.SetClock.class, "SetClock", "node offsetMillis");
     subtype(Step.SetConsistency.class, "SetConsistency", "consistency");
     subtype(Step.Amnesia.class, "Amnesia", "isOn");
+    subtype(Step.Pause.class, "Pause", "");
+    subtype(Step.Play.class, "Play", "");
     subtype(Step.SetManual.class, "SetManual", "isOn");
     members(Step.SetFaults.Group.class, "links faults");
     members(Step.Intercept.Action.class, "HOLD RECEIVE DROP DUPLICATE");

@@ -78,7 +78,9 @@ final class StoredRules {
           Math.max(
               started.rule().recordingVersion(),
               started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
-      case JournalEvent.DiskErased _, JournalEvent.Stepped(Step.Erase _, _) ->
+      case JournalEvent.DiskErased _,
+          JournalEvent.Stepped(Step.Erase _, _),
+          JournalEvent.Stepped(Step.OnTime _, _) ->
           SessionHeader.ERASE_VERSION;
       case JournalEvent.Stepped(Step.OnDiscovery _, _) -> SessionHeader.DISCOVERY_VERSION;
       case JournalEvent.SidesNamed _ -> SessionHeader.SIDES_VERSION;

@@ -89,6 +89,8 @@ public final class StepText {
           case Step.SetClock(var node, long millis) ->
               EventText.line(new JournalEvent.ClockChanged(node, millis));
           case Step.SetConsistency(var levels) -> RequestText.of(levels);
+          case Step.Pause _ -> TEXTS.get("move.pause");
+          case Step.Play _ -> TEXTS.get("move.play");
           case Step.Amnesia(boolean isOn) -> TEXTS.get("move.amnesia", isOn ? 1 : 0);
           case Step.SetGossip(var mode) -> TEXTS.get("move.gossip", GossipText.of(mode));
           case Step.SetManual(boolean isOn) -> TEXTS.get("move.manual", isOn ? 1 : 0);

@@ -142,11 +142,7 @@ public record Page(
             Step.Rewire _,
             Command.StartOver _ ->
             Optional.of(EVERYTHING);
-        case Command.StartExternalNode _,
-            Command.Pause _,
-            Command.Play _,
-            Command.Wait _,
-            Command.Remember _ ->
+        case Command.StartExternalNode _, Step.OnTime _, Command.Wait _, Command.Remember _ ->
             Optional.empty();
       };
     }

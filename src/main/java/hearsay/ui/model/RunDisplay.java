@@ -3,9 +3,11 @@ package hearsay.ui.model;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.spacetime.EventLabels;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
 import hearsay.run.RunListener;
+import hearsay.story.Cue;
 import hearsay.ui.model.command.History;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.mode.WindowMode;
@@ -46,6 +48,13 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
           case WindowMode.Lab _, WindowMode.Presenting _ -> null;
         };
     return Optional.ofNullable(key).map(TEXTS::get);
+  }
+
+  @Override
+  public Optional<Cue.Show> stage() {
+    var stage = lab.appearance().stageProperty().get().toCue();
+    var labels = stage.hasDiagram() ? lab.panes().diagramLabelsProperty().get() : EventLabels.NONE;
+    return Optional.of(new Cue.Show(stage, labels));
   }
 
   @Override

@@ -168,8 +168,8 @@ class CommandTest {
       case 9 -> new Step.Leave(node(random));
       case 10 -> new Step.Amnesia(random.nextBoolean());
       case 11 -> new Step.Rewire(Topology.values()[random.nextInt(Topology.values().length)]);
-      case 12 -> new Command.Pause();
-      case 13 -> new Command.Play();
+      case 12 -> new Step.Pause();
+      case 13 -> new Step.Play();
       case 14 -> new Step.Isolate(node(random));
       case 15 -> new Command.StartOver(random.nextBoolean() ? Rule.VERSIONED : null);
       case 16 -> new Command.StartExternalNode();

@@ -163,7 +163,7 @@ final class ReferenceCheck {
       case Command.StoryStep it -> checkMove(command, it.step().nodes());
       case Step.OnMessage it -> checkMove(command, it.nodes());
       case Step it -> checkNodes(command, it.nodes());
-      case Command.StartExternalNode _, Command.Pause _, Command.Play _ -> {}
+      case Command.StartExternalNode _ -> {}
     }
   }
 

@@ -475,7 +475,7 @@ public final class LessonPlayer {
     if (snapshots.now().isPaused()) {
       long beforeWait =
           commands.stream().takeWhile(each -> !(each instanceof Command.Wait)).count();
-      commands.add((int) beforeWait, new Command.Play());
+      commands.add((int) beforeWait, new Step.Play());
     }
     enqueue(commands);
   }
@@ -587,7 +587,7 @@ public final class LessonPlayer {
   /// because that queue may be blocked.
   private void resume() {
     if (recovery().isPausedByUser(cluster.snapshot())) {
-      cluster.perform(new Command.Play());
+      cluster.perform(new Step.Play());
     }
   }
 

@@ -27,8 +27,7 @@ public record PlayedStep(Command command, int number, int count) {
   /// Says what is done, and never what comes of it.
   private static Optional<String> words(Command command) {
     return switch (command) {
-      case Step.SetManual _, Command.Pause _, Command.Play _, Command.Wait _, Command.Remember _ ->
-          Optional.empty();
+      case Step.SetManual _, Step.OnTime _, Command.Wait _, Command.Remember _ -> Optional.empty();
       case Step step -> Optional.of(StepText.of(step));
       case Command.StoryStep it -> words(it.step());
       case Command.StartExternalNode _ -> Optional.of(TEXTS.get("step.visit"));

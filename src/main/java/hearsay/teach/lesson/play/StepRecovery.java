@@ -30,7 +30,7 @@ record StepRecovery(Lesson lesson, int page) {
   List<Instruction> repair(ClusterSnapshot begin, ClusterSnapshot now) {
     var commands = new ArrayList<Command>();
     if (isPausedByUser(now)) {
-      commands.add(new Command.Play());
+      commands.add(new Step.Play());
     }
     if (!now.consistency().equals(begin.consistency())) {
       commands.add(new Step.SetConsistency(begin.consistency()));
@@ -93,7 +93,7 @@ record StepRecovery(Lesson lesson, int page) {
   }
 
   boolean isPausedByUser(ClusterSnapshot now) {
-    return now.isPaused() && !isInEffect(new Command.Pause(), new Command.Play());
+    return now.isPaused() && !isInEffect(new Step.Pause(), new Step.Play());
   }
 
   /// Whether the lesson has run `command` before this page's task and has not run `reverse` since.

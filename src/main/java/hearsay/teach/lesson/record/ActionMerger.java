@@ -48,8 +48,8 @@ final class ActionMerger {
           List.of(second);
       case Step.Rewire _ when first instanceof Step.Rewire -> List.of(second);
       case Step.SetConsistency _ when first instanceof Step.SetConsistency -> List.of(second);
-      case Command.Play _ when first instanceof Command.Pause -> List.of();
-      case Command.Pause _ when first instanceof Command.Play -> List.of(); // single-stepping
+      case Step.Play _ when first instanceof Step.Pause -> List.of();
+      case Step.Pause _ when first instanceof Step.Play -> List.of(); // single-stepping
       case Command _ -> List.of(first, second);
     };
   }

@@ -3,9 +3,9 @@ package hearsay.teach.lesson.record;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
-import hearsay.journal.event.Command;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
+import hearsay.journal.event.Step;
 import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.Session;
 import hearsay.teach.lesson.file.LessonCheck;
@@ -66,7 +66,7 @@ public final class LessonRecorder {
       throw new IOException(TEXTS.get("record.empty"));
     }
     if (journal.latest().isPaused()) { // a paused lesson could not finish
-      actions.add(new RecordedAction(end - 1, new Command.Play()));
+      actions.add(new RecordedAction(end - 1, new Step.Play()));
     }
     return Language.inEnglish( // generated lessons are in English
         () ->

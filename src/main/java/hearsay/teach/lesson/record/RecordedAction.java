@@ -24,9 +24,9 @@ record RecordedAction(long begin, Command command) {
     }
     for (var entry : journal.read(journal.begin(), Integer.MAX_VALUE)) {
       if (entry.event() instanceof JournalEvent.Paused) {
-        actions.add(new RecordedAction(entry.position(), new Command.Pause()));
+        actions.add(new RecordedAction(entry.position(), new Step.Pause()));
       } else if (entry.event() instanceof JournalEvent.Resumed) {
-        actions.add(new RecordedAction(entry.position(), new Command.Play()));
+        actions.add(new RecordedAction(entry.position(), new Step.Play()));
       }
     }
     actions.sort(Comparator.comparingLong(RecordedAction::begin));

@@ -23,7 +23,7 @@ record StepCommands(ClusterSnapshot before) {
   List<Command> of(Step step) {
     return switch (step) {
       case Step.Round _ when before.rounds().isOn() || before.isManual() -> List.of(step);
-      case Step.Intercept _, Step.Round _ -> List.of();
+      case Step.Intercept _, Step.Round _, Step.OnTime _ -> List.of();
       case Step.OnMessage _ when !before.isManual() -> List.of();
       case Step.Operate it -> List.of(new Step.Operate(it.node(), it.operation()));
       case Step.Together it when !before.isManual() -> List.of(new Step.Together(it.operations()));

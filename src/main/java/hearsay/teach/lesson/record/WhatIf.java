@@ -3,6 +3,7 @@ package hearsay.teach.lesson.record;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.AlternativeSetup;
@@ -58,7 +59,7 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
   private List<Command> commands(List<RecordedAction> actions) {
     var commands = new ArrayList<Command>();
     for (var act : actions) {
-      if (!(act.command() instanceof Command.Pause || act.command() instanceof Command.Play)) {
+      if (!(act.command() instanceof Step.OnTime)) {
         if (isSettled(real.snapshotAt(act.begin()))) {
           commands.add(new Command.Wait());
         }

@@ -20,7 +20,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   /// A place in a story.
   ///
   /// @param presses the press that is shown, or after which the user improvised, and the rest of
-  ///   its scene; empty if the scene is no story's
+  ///   its scene; empty if the scene is no story's, and repeats none with another setup
   /// @param question the one that is open at that press, or that it answers
   /// @param isImprovised whether the user's own steps follow that press
   /// @param isAdapted whether a comparison has changed the scene, so that its words may be false
@@ -55,7 +55,9 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
               run.scene().steps().stream().map(Story.Entry::command),
               run.steps().stream().map(TakenStep::step));
       return new InStory(
-          run.scene().isStory() ? all.subList(outline.pressIndex(), all.size()) : List.of(),
+          run.scene().isStory()
+              ? all.subList(outline.pressIndex(), all.size())
+              : outline.repeatedPresses().stream().map(Press::withoutBoard).toList(),
           question,
           run.scene().cues().isEmpty()
               ? new SceneRoom(

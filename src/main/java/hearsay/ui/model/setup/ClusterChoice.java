@@ -22,6 +22,7 @@ import hearsay.run.Scene;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.PaceControl;
+import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
@@ -29,13 +30,14 @@ import hearsay.ui.model.settings.LabSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
 
-/// The cluster's rule and durability. A change starts over without asking, because *Back* returns
-/// to the earlier run. Application thread only.
+/// The cluster's rule and durability. A change plays the steps again without asking, because *Back*
+/// returns to the earlier run. Application thread only.
 public final class ClusterChoice {
   private static final Texts TEXTS = Texts.of(ClusterChoice.class);
 
@@ -71,7 +73,7 @@ public final class ClusterChoice {
     this.run = run;
     this.twin = twin;
     this.gate = gate.requiring(Control.EVERYTHING);
-    shape = new ClusterShape(run, gate, captions, notices);
+    shape = new ClusterShape(run, gate, captions, notices, this::askForNodes);
     gossip = new GossipChoice(run, gate, captions);
     consistency = new ConsistencyChoice(run, this.gate, captions);
     this.captions = captions;
@@ -118,28 +120,22 @@ public final class ClusterChoice {
     return run.settings().discovery();
   }
 
-  /// Starts over with a rule, unless that rule is already in use. Another delivery order repeats
-  /// the steps of a manual run instead, which suit every order because no delivery causes another
-  /// message.
+  /// Changes the rule, and removes any injected bug.
   public void askFor(Rule wanted) {
     ifReplaceable(() -> {
-      var now = run.setup();
-      if (wanted != now.rule()
-          && wanted.isOperationBased()
-          && now.rule().isOperationBased()
-          && now.isManual()) {
-        run.replayUnder(wanted, () -> change(setupWith(wanted)));
-      } else if (gossip.allows(wanted)) {
-        change(setupWith(wanted));
+      if (gossip.allows(wanted)) {
+        vary(setupWith(wanted), it -> it.withBug(InjectedBug.NONE).withRule(wanted));
       }
     });
   }
 
-  /// Starts over with a bug injected.
+  /// Changes to the PN-counter with a bug injected.
   public void askFor(InjectedBug nextBug) {
     ifReplaceable(() -> {
       if (gossip.allows(Rule.PN, nextBug)) {
-        change(setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug));
+        vary(
+            setupWith(Rule.PN).withLog(run.setup().isLogged()).withBug(nextBug),
+            it -> it.withBug(InjectedBug.NONE).withRule(Rule.PN).withBug(nextBug));
       }
     });
   }
@@ -153,7 +149,8 @@ public final class ClusterChoice {
       if (count > most) {
         captions.showText(TEXTS.phrase("nodes.most", "" + most));
       } else {
-        change(now.withNodes(count).withTopology(now.topology().grownTo(count)));
+        var wanted = now.withNodes(count).withTopology(now.topology().grownTo(count));
+        confirm(wanted, () -> begin(wanted));
       }
     });
   }
@@ -172,33 +169,65 @@ public final class ClusterChoice {
     });
   }
 
-  /// Starts over with the write-ahead log on or off, unless nothing would change.
+  /// Turns the write-ahead log on or off.
   public void askForLog(boolean isLogged) {
     ifReplaceable(() -> {
-      var now = run.setup();
-      var wanted =
-          (now.bug().appliesTo(now.rule(), isLogged) ? now : now.withBug(InjectedBug.NONE))
-              .withLog(isLogged && now.rule().supportsLog());
+      UnaryOperator<ClusterSettings> change =
+          it ->
+              (it.bug().appliesTo(it.rule(), isLogged) ? it : it.withBug(InjectedBug.NONE))
+                  .withLog(isLogged && it.rule().supportsLog());
+      var wanted = change.apply(run.setup());
       if (run.comparison()
           .filter(it -> it.mainSettings(wanted).isLogged() != wanted.isLogged())
           .isPresent()) {
         captions.showText(TEXTS.phrase("choice.log.twin", twin.otherTitle(), isLogged ? 1 : 0));
       } else {
-        change(wanted);
+        vary(wanted, change);
       }
     });
   }
 
-  /// Asks first if the change ends a comparison or disconnects external nodes.
-  private void change(ClusterSettings wanted) {
+  /// Plays the scene's steps again with a changed setup. If they do not suit it, it says why and
+  /// starts over with `fresh`.
+  private void vary(ClusterSettings fresh, UnaryOperator<ClusterSettings> change) {
+    confirm(
+        fresh,
+        () -> {
+          var before = run.setup();
+          run.vary(
+              it -> new SetupChange(it, change.apply(it)).checked(),
+              () -> announce(new SetupChange(before, run.setup())),
+              reason -> begin(fresh, () -> explain(reason)));
+        });
+  }
+
+  private void announce(SetupChange change) {
+    var variant = change.comparison().filter(_ -> run.comparison().isEmpty());
+    Caption.Action offer =
+        variant.isEmpty()
+            ? new Caption.Nothing()
+            : new Caption.Run(TEXTS.phrase("choice.compare"), () -> askFor(variant.get()));
+    captions.offer(change.description(), offer);
+  }
+
+  private void explain(String reason) {
+    if (!reason.isEmpty()) {
+      captions.showText(TEXTS.phrase("choice.unsuited", name(run.settings()), reason));
+    }
+  }
+
+  /// Starts a cluster unless nothing would change. Asks first if that ends a comparison or
+  /// disconnects external nodes.
+  private void confirm(ClusterSettings wanted, Runnable start) {
     if (wanted.equals(run.setup())) {
       return;
     }
     if (run.endsComparison(wanted)) {
       confirmation()
-          .ask(TEXTS.phrase("choice.alone"), TEXTS.phrase("choice.switch"), () -> begin(wanted));
+          .ask(
+              TEXTS.phrase("choice.alone"), TEXTS.phrase("choice.switch"), () -> gate.press(start));
     } else {
-      askIfDisconnecting(wanted.rule(), () -> begin(wanted));
+      askIfDisconnecting(wanted.rule(), start);
     }
   }
 

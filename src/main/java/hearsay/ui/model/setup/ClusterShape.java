@@ -13,6 +13,7 @@ import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.run.RunController;
+import hearsay.run.Scene;
 import hearsay.run.StepTargets;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -55,6 +57,7 @@ public final class ClusterShape {
   private final CommandGate sizeGate;
   private final Captions captions;
   private final Notices notices;
+  private final IntConsumer startWith;
   private final ReadOnlyObjectWrapper<Topology> topology;
   private final ReadOnlyIntegerWrapper nodes;
 
@@ -63,7 +66,14 @@ public final class ClusterShape {
 
   private Map<String, NodeSnapshot> counted = Map.of();
 
-  ClusterShape(RunController run, CommandGate gate, Captions captions, Notices notices) {
+  /// @param startWith begins a scene with a number of nodes
+  ClusterShape(
+      RunController run,
+      CommandGate gate,
+      Captions captions,
+      Notices notices,
+      IntConsumer startWith) {
+    this.startWith = startWith;
     this.run = run;
     this.gate = gate.requiring(Control.EVERYTHING);
     sizeGate = gate.requiring(Control.NODES);
@@ -164,10 +174,27 @@ public final class ClusterShape {
     }
   }
 
-  /// Sets the node count, from 1 to [#maxNodes]. The newest nodes are removed first.
+  /// Sets the node count, from 1 to [#maxNodes]. Before the first step, that is a new setup. Later,
+  /// nodes join, or the newest ones leave.
   public void setNodes(int wanted) {
     require(wanted >= 1 && wanted <= maxNodes(), "the node count must suit the data type");
-    gate.press(() -> confirmIfLossy(wanted, () -> change(wanted)));
+    gate.press(() -> {
+      if (isBeforeFirstStep()) {
+        startWith.accept(wanted);
+      } else {
+        confirmIfLossy(wanted, () -> change(wanted));
+      }
+    });
+  }
+
+  /// Whether new nodes would lose nothing that the running ones have.
+  private boolean isBeforeFirstStep() {
+    var place = run.script().place();
+    return place.taken() == 0
+        && place.run().title().isEmpty()
+        && place.run().scene().kind() != Scene.Kind.LESSON
+        && run.abilities().isBuiltIn()
+        && !run.latest().hasSeenExternal();
   }
 
   private void confirmIfLossy(int wanted, Runnable change) {

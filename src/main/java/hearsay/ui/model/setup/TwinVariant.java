@@ -172,6 +172,10 @@ public record TwinVariant(
     return new TwinVariant(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
 
+  static TwinVariant ofOtherLog() {
+    return new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog);
+  }
+
   /// Toggles the write-ahead log, and removes the injected bug if it cannot occur with the new
   /// setting. However, if such a bug affects merging, the settings are returned unchanged, because
   /// removing the bug would wrongly suggest that the log setting fixes it.
@@ -212,7 +216,7 @@ public record TwinVariant(
     Rule.COUNTERS.forEach(rule -> offers.add(of(rule)));
     offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));
     EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)).forEach(bug -> offers.add(of(bug)));
-    offers.add(new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog));
+    offers.add(ofOtherLog());
     return offers;
   }
 }

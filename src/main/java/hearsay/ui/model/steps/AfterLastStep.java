@@ -44,7 +44,8 @@ public record AfterLastStep(
     var end = new Move(TEXTS.phrase(hasEnded ? "notes.ended" : "notes.end"), showEnd);
     var now = timeline.run().journal().latest();
     var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();
-    if (isLecture && outline.press().isPresent()) {
+    if (outline.press().isPresent()
+        && (isLecture || timeline.run().isHeld(timeline.place().taken()))) {
       return end;
     } else if (now.rounds().isManual()) {
       return new Move(TEXTS.phrase("notes.round"), pace::playRound);

@@ -72,9 +72,9 @@ class LessonRunTest {
     var report =
         LessonRun.play(
             Lessons.of(
-                Lessons.read(List.of(new Command.Pause()), Expression.ALWAYS),
+                Lessons.read(List.of(new Step.Pause()), Expression.ALWAYS),
                 Lessons.turn(Expression.parse("value(n2) = 1"), new Step.Operate("n1", 1)),
-                Lessons.read(List.of(new Command.Play()), AGREED)),
+                Lessons.read(List.of(new Step.Play()), AGREED)),
             1);
 
     assertThat(report.unmet()).extracting(RunReport.Unmet::page).containsExactly(2);

@@ -26,7 +26,7 @@ final class StoryStage implements LessonCluster {
       switch (command) {
         case Step.Operate(var node, Operation.OnCounter update, _) ->
             story.click(node, update.signedAmount());
-        case Command.Pause _ -> story.happens(new JournalEvent.Paused());
+        case Step.Pause _ -> story.happens(new JournalEvent.Paused());
         case Command other -> trouble = "can't " + other;
       }
     }
