@@ -119,8 +119,6 @@ class StoryTest {
   @ValueSource(
       strings = {
         "visit",
-        "pause",
-        "play",
         "wait until settled",
         "remember before",
         "rule pn",

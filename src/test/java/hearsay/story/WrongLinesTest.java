@@ -44,7 +44,7 @@ class WrongLinesTest {
           scene:¶rule lww¶n1+1¶n2+1¶crash ! 3 step.cart, 4 step.cart, 5 story.usage
           scene:¶n1+milk¶n2+eggs¶scene:¶rule lww¶n1+1 ! 2 step.default, 6 step.cart
           n1+x n2+y; crsh n1¶n1+1 ! 1 step.item
-          n1+1¶mute n1¶compare push pull¶pause¶Add n4 ! 2 story.synonym, 3 slip.compare, 4 story.lesson, 5 story.synonym
+          n1+1¶mute n1¶compare push pull¶visit¶Add n4 ! 2 story.synonym, 3 slip.compare, 4 story.lesson, 5 story.synonym
           caption: a¶ask: b¶right: c¶wrong: d ! 1 caption.steps
           nodes 2¶n1 sends to n2¶n3+1 ! 2 slip.unknown, 3 step.missing
           """)
