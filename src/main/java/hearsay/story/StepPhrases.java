@@ -79,6 +79,7 @@ final class StepPhrases {
           Map.entry("Read n1", "read at n1"),
           Map.entry("Crash node n1", "crash n1"),
           Map.entry("Restart node n1", "restart n1"),
+          Map.entry("Erase disk n1", "erase n1"),
           Map.entry("Add node", "join"),
           Map.entry("Remove node n3", "leave n3"),
           Map.entry("Cut link n4-n5", "cut n4-n5"),

@@ -25,7 +25,7 @@ record RandomSteps(Cluster cluster, SplittableRandom random) {
     if (choice < 20 && !now.waiting().isEmpty()) {
       onMessage(any(now.waiting()), choice);
     } else if (!cluster.isRunning(node)) {
-      take(new Step.Restart(node));
+      take(choice % 3 == 0 ? new Step.Erase(node) : new Step.Restart(node));
     } else {
       change(node, other, choice < 20 ? 20 + choice % 8 : choice);
     }
@@ -93,7 +93,7 @@ record RandomSteps(Cluster cluster, SplittableRandom random) {
           take(cluster.nodes().size() > 2 ? new Step.Leave(List.of(node)) : new Step.Join(1, null));
       case 38 -> take(new Step.Rewire(Topology.parse(any(List.of("mesh", "line", "star")))));
       case 39 -> {
-        if (rule == Rule.PN && !settings.isLogged()) {
+        if (rule == Rule.PN) {
           take(new Step.Amnesia(random.nextBoolean()));
         }
       }

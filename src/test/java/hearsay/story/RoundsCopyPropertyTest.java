@@ -108,7 +108,7 @@ class RoundsCopyPropertyTest {
   private static Step randomStep(Cluster cluster, SplittableRandom random) {
     var node = pick(cluster.nodes(), random);
     if (!cluster.isRunning(node)) {
-      return new Step.Restart(node);
+      return random.nextInt(3) == 0 ? new Step.Erase(node) : new Step.Restart(node);
     }
     return switch (random.nextInt(12)) {
       case 0 -> randomGossip(random);

@@ -112,6 +112,7 @@ class StepPhrasesTest {
     "shell, name.startOver, , start over",
     "graph, menu.crash, n2, crash n2",
     "graph, menu.restart, n2, restart n2",
+    "graph, menu.erase, n3, erase n3",
     "graph, menu.isolate, n2, isolate n2",
     "graph, menu.remove, n2, leave n2",
     "graph, link.cut, n1–n3, cut n1-n3",

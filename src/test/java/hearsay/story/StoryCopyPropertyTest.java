@@ -173,6 +173,9 @@ class StoryCopyPropertyTest {
         default -> new Step.Deliver(copy[0], copy[1]);
       };
     }
+    if (!cluster.isRunning(node) && random.nextInt(3) == 0) {
+      return new Step.Erase(node);
+    }
     var operation = operation(rule, random);
     return switch (random.nextInt(28)) {
       case 0 -> new Step.Together(Map.of(node, operation, other, operation(rule, random)));

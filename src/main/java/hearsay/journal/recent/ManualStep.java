@@ -60,6 +60,7 @@ public record ManualStep(Journal journal, long position, List<JournalEvent> even
   private static boolean isSetting(JournalEvent event) {
     return NetworkChanges.include(event)
         || event instanceof JournalEvent.NodeRemoved
+        || event instanceof JournalEvent.DiskErased
         || event instanceof JournalEvent.ClockChanged
         || event instanceof JournalEvent.ConsistencyChanged
         || event instanceof JournalEvent.DeliveryChanged;

@@ -83,6 +83,7 @@ public final class RecentEvents {
       case JournalEvent.Stepped it -> stepped(it);
       case JournalEvent.GossipRoundBegan _ -> isInCrashes = false;
       case JournalEvent.NodeFailed(var node, _) -> changed(event, down.add(node));
+      case JournalEvent.DiskErased _ -> changed(event, true);
       case JournalEvent.NodeStarted started -> started(started);
       case JournalEvent.LogRecovered it -> replayedRecords = it.records();
       case JournalEvent.DiscoveryContacted it -> contacted(it);
@@ -229,7 +230,8 @@ public final class RecentEvents {
     return List.copyOf(reads);
   }
 
-  /// The latest crash, failure or restart, unless an update, a request or a fault has followed.
+  /// The latest crash, failure, erasure or restart, unless an update, a request or a fault has
+  /// followed.
   public Optional<JournalEvent> nodeChange() {
     return Optional.ofNullable(nodeChange);
   }

@@ -255,6 +255,11 @@ public record ClusterSnapshot(
     return inOrder(NodeSnapshot::isDown);
   }
 
+  /// Whether a node has a log that has not been erased since the node last stopped.
+  public boolean keptItsLog(String node) {
+    return environment.isLogged() && node(node).filter(it -> !it.isErased()).isPresent();
+  }
+
   /// Returns the stopped nodes that have a write-ahead log, with the states they would recover.
   public List<NodeSnapshot> recoverable() {
     if (!environment.isLogged()) {

@@ -45,10 +45,14 @@ record BoxReader(
     var marks = new ArrayList<NodeMark>();
     run.index().marks(run.index().begin(), run.index().end(), marks::add);
     var restarts = marks.stream().filter(it -> isRestart(it, marks)).toList();
-    boolean forgets = !labels.isClock() && !journal.snapshotAt(end).environment().isLogged();
+    var emptied =
+        restarts.stream()
+            .filter(it -> !journal.snapshotAt(it.position()).keptItsLog(it.node()))
+            .toList();
+    boolean forgets = !labels.isClock() && !emptied.isEmpty();
     var read =
         new BoxReader(
-            journal, new Vectors(titles), restarts, forgets, new ArrayList<>(), new ArrayList<>());
+            journal, new Vectors(titles), forgets ? emptied : restarts, forgets, new ArrayList<>(), new ArrayList<>());
     for (var stamped : run.events()) {
       var answer = answer(run, stamped, labels);
       if (answer.isEmpty()) {

@@ -246,7 +246,7 @@ record NodeInspection(InspectionContext context, NodeSnapshot node, NodeHistory 
       rows.add(Row.labelled("#" + entry.number(), text));
     }
     if (rows.isEmpty()) {
-      rows.add(Row.text(TEXTS.get("log.empty")));
+      rows.add(Row.text(TEXTS.get(node.isDown() && node.isErased() ? "log.erased" : "log.empty")));
     }
     return Section.of(TEXTS.get("log.newest"), SectionColumn.FACTS, rows);
   }

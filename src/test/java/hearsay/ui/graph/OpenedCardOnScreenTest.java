@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.CARD_STATE;
 import static hearsay.base.text.Wording.OPENED_CARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabOnScreen;
@@ -40,6 +41,26 @@ class OpenedCardOnScreenTest {
     lab.click("#restart-n1");
     untilDiskSays(OPENED_CARD.text("log.replayed", 2));
     assertThat(lab.text("#value-n1")).isEqualTo("1");
+  }
+
+  @Test
+  @Tag("long")
+  void onlyACrashedNodeWithALogOffersToEraseIt() {
+    lab.click("#add-logs-n1");
+    untilDiskSays(OPENED_CARD.text("log.size", 1));
+    assertThat(lab.isShown("#erase-n1")).isFalse();
+    lab.click("#crash-n1");
+
+    lab.click("#erase-n1");
+
+    untilDiskSays(OPENED_CARD.text("log.erased"));
+    assertThat(lab.isShown("#erase-n1")).isFalse();
+    assertThat(lab.onFx(() -> lab.viewModel().nodes().canErase("n1"))).isFalse();
+
+    lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.GRAPH));
+    lab.until(() -> lab.isShown("#disk-n1"));
+    assertThat(lab.text("#disk-n1")).isEqualTo(Texts.of(GraphView.class).get("disk.erased"));
+    assertThat(lab.isShown("#value-n1")).isFalse();
   }
 
   @Test

@@ -155,6 +155,7 @@ final class SessionReplay {
           || event instanceof JournalEvent.ClockChanged
           || event instanceof JournalEvent.TopologyChanged
           || event instanceof JournalEvent.NodeCrashed
+          || event instanceof JournalEvent.DiskErased
           || event instanceof JournalEvent.NodeStarted;
     }
 

@@ -203,6 +203,7 @@ final class LessonWriter {
             .noneMatch(command ->
                 command instanceof Step.Amnesia
                     || command instanceof Step.Leave
+                    || command instanceof Step.Erase
                     || (command instanceof Step.Crash && !start.isLogged()));
   }
 

@@ -105,6 +105,10 @@ public final class CardMenu {
       case CRASHED, FAILED -> {
         var restart = item(TEXTS.get("menu.restart", node), () -> nodes.restart(node));
         menu.getItems().add(lockable(Control.CRASH, restart));
+        if (nodes.canErase(node)) {
+          var erase = item(TEXTS.get("menu.erase", node), () -> nodes.erase(node));
+          menu.getItems().add(lockable(Control.CRASH, erase));
+        }
       }
       case TRACED -> {
         menu.getItems().add(traceLast(snapshot, node));

@@ -115,7 +115,7 @@ public final class OpenedCards {
             new OpenedPart(
                 node,
                 shown.title(),
-                () -> model.nodes().crash(node),
+                model.nodes(),
                 () -> model.choice().askForLog(true)));
     parts.put(node, part);
     place(part, metrics, shown, now);
@@ -126,7 +126,8 @@ public final class OpenedCards {
 
   private void place(OpenedPart part, CardMetrics metrics, CardModel card, ShownMoment now) {
     var cluster = now.snapshot();
-    boolean isRunning = cluster.node(card.name()).orElseThrow().isRunning();
+    var node = cluster.node(card.name()).orElseThrow();
+    boolean isRunning = node.isRunning();
     // Starting over would end a lecture or a problem, which are what hide the future.
     boolean lacksLog =
         (isRunning || card.isDown())
@@ -139,7 +140,8 @@ public final class OpenedCards {
         metrics,
         Palette.of(model.appearance().darkProperty().get()),
         offer(isRunning, Control.CRASH, card),
-        offer(lacksLog, Control.EVERYTHING, card));
+        offer(lacksLog, Control.EVERYTHING, card),
+ offer(cluster.environment().isRecoverable(node), Control.CRASH, card));
   }
 
   private Offer offer(boolean isThere, Control control, CardModel card) {

@@ -6,10 +6,12 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.inside.NodePainter.DiskButton;
 import hearsay.ui.graph.inside.NodePainter;
 import hearsay.ui.graph.inside.NodePanel;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.style.Styles;
+import hearsay.ui.model.command.NodeCommands;
 import java.util.List;
 import javafx.scene.AccessibleRole;
 import javafx.scene.control.Button;
@@ -28,6 +30,7 @@ final class OpenedPart extends Region {
   private final Region words = new Region();
   private final Button crash = Styles.styled(new Button(), "opened-button");
   private final Button addLogs = Styles.styled(new Button(), "opened-button");
+  private final Button erase = Styles.styled(new Button(), "opened-button");
   private @Nullable NodePanel panel;
   private Palette palette = Palette.of(false);
 
@@ -38,14 +41,14 @@ final class OpenedPart extends Region {
     ENABLED
   }
 
-  OpenedPart(String node, String title, Runnable onCrash, Runnable onAddLogs) {
+  OpenedPart(String node, String title, NodeCommands nodes, Runnable onAddLogs) {
     setManaged(false);
     setPickOnBounds(false); // the face of a crashed node reaches behind this part
     words.setMouseTransparent(true);
     words.setId("inside-" + node);
     words.setAccessibleRole(AccessibleRole.TEXT);
     crash.setId("crash-" + node);
-    crash.setOnAction(_ -> onCrash.run());
+    crash.setOnAction(_ -> nodes.crash(node));
     LocalizedBindings.bind(crash.textProperty(), () -> NODE.get("crash"));
     LocalizedBindings.bind(crash.accessibleTextProperty(), () -> TEXTS.get("menu.crash", title));
     Tooltips.describe(crash, () -> NODE.get("crash.tip", title));
@@ -53,27 +56,33 @@ final class OpenedPart extends Region {
     addLogs.setOnAction(_ -> onAddLogs.run());
     LocalizedBindings.bind(addLogs.textProperty(), () -> NODE.get("offer"));
     Tooltips.describe(addLogs, () -> NODE.get("offer.tip"));
-    for (var child : List.of(words, crash, addLogs)) {
+    erase.setId("erase-" + node);
+    erase.setOnAction(_ -> nodes.erase(node));
+    LocalizedBindings.bind(erase.textProperty(), () -> NODE.get("erase"));
+    LocalizedBindings.bind(erase.accessibleTextProperty(), () -> TEXTS.get("menu.erase", title));
+    Tooltips.describe(erase, () -> NODE.get("erase.tip", title));
+    for (var child : List.of(words, crash, addLogs, erase)) {
       child.setManaged(false);
       child.getStyleClass().remove("button");
     }
-    getChildren().addAll(pixels, words, crash, addLogs);
+    getChildren().addAll(pixels, words, crash, addLogs, erase);
   }
 
   @Nullable NodePanel panel() {
     return panel;
   }
 
-  void place(CardMetrics metrics, Palette colours, Offer crashes, Offer addsLogs) {
+  void place(CardMetrics metrics, Palette colours, Offer crashes, Offer addsLogs, Offer erases) {
     palette = colours;
     var box = new Box(0, 0, Math.rint(metrics.width()), metrics.openedHeight());
     resizeRelocate(0, Math.rint(metrics.faceHeight()), box.width(), box.height());
     var window = getScene() == null ? null : getScene().getWindow();
     pixels.fit(box.width(), box.height(), window == null ? 1 : window.getOutputScaleX());
     words.resize(box.width(), box.height());
-    var painter = new NodePainter(box, addsLogs != Offer.ABSENT);
+    var painter = new NodePainter(box, DiskButton.NONE);
     place(crash, painter.crashButton(), crashes);
     place(addLogs, painter.logButton(), addsLogs);
+    place(erase, painter.eraseButton(), erases);
   }
 
   private static void place(Button button, Box box, Offer offer) {
@@ -92,9 +101,13 @@ final class OpenedPart extends Region {
     panel = next;
     var box = new Box(0, 0, getWidth(), getHeight());
     var colours = palette;
-    var painter = new NodePainter(box, addLogs.isVisible());
+    var button =
+        erase.isVisible()
+            ? DiskButton.ERASE
+            : addLogs.isVisible() ? DiskButton.ADD_LOGS : DiskButton.NONE;
+    var painter = new NodePainter(box, button);
     pixels.drawBase(
-        List.of(next, colours, addLogs.isVisible()),
+        List.of(next, colours, button),
         surface -> painter.paint(next, surface, colours));
     pixels.draw(_ -> {});
   }

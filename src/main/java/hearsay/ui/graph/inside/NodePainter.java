@@ -23,6 +23,7 @@ public final class NodePainter {
   private static final double DISK_GAP = 0.35;
 
   private static final double OFFER_WIDTH = 7.6;
+  private static final double ERASE_WIDTH = 3.4;
 
   /// The width of the disk's status in the wide form.
   private static final double STATUS_WIDTH = 4.4;
@@ -40,23 +41,29 @@ public final class NodePainter {
   /// Whether texts may not shrink. Such a panel has no buttons, and gives their room to the texts.
   private final boolean isCompact;
 
-  private final boolean offersLog;
+  private final DiskButton diskButton;
   private final double margin;
   private final double em;
   private final double right;
   private final double timerY;
   private final double diskTop;
 
+  /// The button for which the disk's box leaves room.
+  public enum DiskButton {
+    NONE,
+    ADD_LOGS,
+    ERASE
+  }
+
   /// @param box the place of the panel, in pixels
-  /// @param offersLog whether to leave room for the [#logButton]
-  public NodePainter(Box box, boolean offersLog) {
-    this(box, 0, offersLog);
+  public NodePainter(Box box, DiskButton diskButton) {
+    this(box, 0, diskButton);
   }
 
   /// @param smallest the least font size, in pixels, or 0
-  NodePainter(Box box, double smallest, boolean offersLog) {
+  NodePainter(Box box, double smallest, DiskButton diskButton) {
     this.box = box;
-    this.offersLog = offersLog;
+    this.diskButton = diskButton;
     this.smallest = smallest;
     isCompact = smallest > 0;
     margin = isCompact ? COMPACT_MARGIN : MARGIN;
@@ -78,6 +85,13 @@ public final class NodePainter {
     return isWide
         ? button(margin, diskTop + 2.1, OFFER_WIDTH - GAP)
         : button(right - OFFER_WIDTH, diskTop + 0.8, OFFER_WIDTH);
+  }
+
+  /// Returns the place that the panel of a crashed node leaves free for erasing its disk.
+  public Box eraseButton() {
+    return isWide
+        ? button(margin, diskTop + 2.1, ERASE_WIDTH)
+        : button(right - ERASE_WIDTH, diskTop + 0.8, ERASE_WIDTH);
   }
 
   private Box button(double x, double y, double width) {
@@ -162,6 +176,7 @@ public final class NodePainter {
     canvas.outline(frame, 0.6, isLoud ? 0.14 : 0.07, isLoud ? palette.ink() : palette.link());
     int colour = disk.tone() == Tone.WARNING ? palette.cutText() : palette.ink();
     boolean hasRecords = !disk.cells().isEmpty() || disk.older() > 0;
+    boolean offersLog = diskButton == DiskButton.ADD_LOGS;
     double x = isWide ? margin + (offersLog ? OFFER_WIDTH : STATUS_WIDTH) + GAP : margin;
     if (isWide) {
       var status = disk.status().isEmpty() ? NODE.get("disk") : disk.status();
@@ -169,13 +184,22 @@ public final class NodePainter {
           !hasRecords
               ? status.length()
               : status.contains(": ") ? status.indexOf(": ") : middleSpace(status);
-      double y = diskTop + (hasRecords ? 1 : 0.8);
-      canvas.text(status.substring(0, at), margin, y, x, isLoud, colour);
-      canvas.text(status.substring(at).replaceFirst("^:? ", ""), margin, y + 1, x, isLoud, colour);
+      var rest = status.substring(at).replaceFirst("^:? ", "");
+      if (rest.isEmpty() || diskButton == DiskButton.ERASE) { // a button takes the second line
+        canvas.text(rest.isEmpty() ? status : rest, margin, diskTop + 0.8, x, isLoud, colour);
+      } else {
+        canvas.text(status.substring(0, at), margin, diskTop + 1, x, isLoud, colour);
+        canvas.text(rest, margin, diskTop + 2, x, isLoud, colour);
+      }
     } else {
       double y = diskTop + 0.68;
       var label = NODE.get("disk");
-      double end = offersLog ? right - OFFER_WIDTH - GAP : right;
+      double end =
+          switch (diskButton) {
+            case NONE -> right;
+            case ADD_LOGS -> right - OFFER_WIDTH - GAP;
+            case ERASE -> right - ERASE_WIDTH - GAP;
+          };
       double after =
           canvas.fitsWell(label + " " + disk.status(), end - x)
               ? canvas.text(label, x, y, right, false, palette.muted()) + 0.3

@@ -35,7 +35,7 @@ public record NodePanel(
 
   @Override
   public void paint(Surface surface, Box box, Palette palette, double smallest) {
-    new NodePainter(box, smallest, /* offersLog= */ false).paint(this, surface, palette);
+    new NodePainter(box, smallest, NodePainter.DiskButton.NONE).paint(this, surface, palette);
   }
 
   @Override

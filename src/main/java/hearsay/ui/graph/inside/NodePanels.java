@@ -58,7 +58,7 @@ public final class NodePanels {
       return new NodePanel(List.of(), 0, NODE.get("replaying"), NodeTimer.NONE, disk);
     }
     var disk =
-        now.environment().isLogged()
+        now.environment().isLogged() && !(node.isDown() && node.isErased())
             ? log(history(journal), now, node, time, concealed)
             : withoutLog(now, node, concealed);
     var peers = now.peersOf(node);
@@ -190,7 +190,7 @@ public final class NodePanels {
     if (concealed.contains(Concealed.STATE)) {
       return NodeDisk.withoutCells("", Tone.PLAIN);
     }
-    var status = NODE.get("log.none");
+    var status = NODE.get(node.isErased() ? "log.erased" : "log.none");
     if (concealed.contains(Concealed.CONCLUSIONS) || concealed.contains(Concealed.PROGRESS)) {
       return NodeDisk.withoutCells(status, Tone.PLAIN);
     } else if (node.isDown()) {

@@ -35,6 +35,9 @@ final class RecoveryText {
         case CUSTOM_COUNTER -> Texts.of(RecoveryText.class, "rule").get("disk.none");
       };
     }
+    if (node.isErased()) {
+      return TEXTS.get("disk.erased");
+    }
     if (node.isLogDamaged()) {
       return StoredText.translate(node.activity());
     }

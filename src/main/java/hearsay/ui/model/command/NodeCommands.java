@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Commands that read, crash, restart and remove nodes, and set their clocks. Application thread
+/// Commands that read, crash, restart and remove nodes, erase their disks and set their clocks. Application thread
 /// only.
 public final class NodeCommands {
   /// The clock errors that the menus offer, from slow to fast.
@@ -85,6 +85,16 @@ public final class NodeCommands {
                         TEXTS.phrase("restart.failed", gate.latest().names().name(node), reason),
                         TEXTS.phrase("again"),
                         () -> restart(node))));
+  }
+
+  public void erase(String node) {
+    gate.requiring(Control.CRASH).take(new Step.Erase(node));
+  }
+
+  /// Whether a node is down and has a log, on either side of a comparison.
+  public boolean canErase(String node) {
+    return gate.snapshots().stream()
+        .anyMatch(side -> side.node(node).filter(side.environment()::isRecoverable).isPresent());
   }
 
   public void remove(String node) {

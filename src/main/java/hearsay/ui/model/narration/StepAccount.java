@@ -7,6 +7,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.text.StepText;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim.Down.Cause;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.StatusInput;
@@ -52,7 +53,8 @@ record StepAccount(Supplier<String> wording, List<String> nodes) implements Clai
       case Step.Operate it -> new ManualClaim.Updated(it.node(), it.operation());
       case Step.Read it -> new ManualClaim.Asked(it.node());
       case Step.Crash it ->
-          situation.down().orElseGet(() -> new ClusterClaim.Down(List.of(it.node()), false));
+          situation.down().orElseGet(() -> new ClusterClaim.Down(List.of(it.node()), Cause.CRASH));
+      case Step.Erase it -> new ClusterClaim.Down(List.of(it.node()), Cause.ERASURE);
       case Step.Restart it -> ClockText.restarted(it.node());
       case Step.Split _ -> new ClockText.Partitioned();
       case Step.Cut it -> ofLinks("account.cut", it.links());

@@ -211,7 +211,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
         && !Collections.disjoint(lost, alive)) {
       causes.add(amnesia(snapshot));
     }
-    if (bug != InjectedBug.NONE && !snapshot.environment().isLogged() && !alive.containsAll(lost)) {
+    if (bug != InjectedBug.NONE && isAnyLogMissing(snapshot) && !alive.containsAll(lost)) {
       // These two bugs may have dropped the update before the crash.
       var isSure = bug != InjectedBug.SUMS && bug != InjectedBug.CLOCK;
       causes.add(TEXTS.get(isSure ? "why.crash" : "why.crash.perhaps"));
@@ -279,10 +279,7 @@ public record WhyText(List<String> lines, List<String> nodes) {
   private static List<String> versionedCauses(Verdict verdict, ClusterSnapshot snapshot) {
     var lineages = snapshot.operations().lineages();
     var crashed = snapshot.lineageOf(snapshot.down());
-    var heardOf =
-        snapshot.running().stream()
-            .map(node -> lineages.causalPastOf(node.name()))
-            .reduce(OperationSet.EMPTY, OperationSet::union);
+    var heardOf = heardOf(snapshot.running(), snapshot);
     if (verdict instanceof Verdict.AgreeButWrong
         && !lineages.lost().isEmpty()
         && crashed.containsAll(lineages.lost().intersection(heardOf))) {
@@ -292,16 +289,25 @@ public record WhyText(List<String> lines, List<String> nodes) {
         VersionTie.of(snapshot)
             .map(tie -> TEXTS.get("why.tied", new CounterClaim.Tied(tie).text()))
             .orElseGet(() -> TEXTS.get("why.part0"));
-    return heardOf.containsAll(lineages.lost()) || snapshot.environment().isLogged()
+    return heardOf.union(heardOf(snapshot.recoverable(), snapshot)).containsAll(lineages.lost())
         ? List.of(merged)
         : List.of(merged, TEXTS.get("why.crash.perhaps"));
   }
 
+  private static OperationSet heardOf(List<NodeSnapshot> nodes, ClusterSnapshot snapshot) {
+    return nodes.stream()
+        .map(node -> snapshot.operations().lineages().causalPastOf(node.name()))
+        .reduce(OperationSet.EMPTY, OperationSet::union);
+  }
+
+  private static boolean isAnyLogMissing(ClusterSnapshot snapshot) {
+    return !snapshot.nodes().keySet().stream().allMatch(snapshot::keptItsLog);
+  }
+
   /// Explains why a node lost its state: the amnesia bug, or an undetected rollback of its log.
   private static String amnesia(ClusterSnapshot snapshot) {
-    var environment = snapshot.environment();
-    return TEXTS.get(
-        environment.isLogged() && !environment.isAmnesiac() ? "why.set_back" : "why.amnesia");
+    boolean isReused = snapshot.environment().isAmnesiac() || isAnyLogMissing(snapshot);
+    return TEXTS.get(isReused ? "why.amnesia" : "why.set_back");
   }
 
   private static boolean isAnyLost(ClusterSnapshot snapshot) {

@@ -57,6 +57,8 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
                 .enabledIf(allows(Control.CRASH)),
             perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
                 .enabledIf(allows(Control.CRASH)),
+            perNode("node.erase", it -> lab.nodes().canErase(it.name()), lab.nodes()::erase)
+                .enabledIf(allows(Control.CRASH)),
             SEPARATOR,
             ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
             ActionGroup.dynamic("name.consistency", this::consistencyLevels)

@@ -20,6 +20,7 @@ import hearsay.story.Cue;
 import hearsay.story.Story;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.NewcomerClaim;
 import hearsay.ui.model.narration.claim.NewcomerClaim.Obstacle;
@@ -252,5 +253,20 @@ class InsideStatusTest {
         .map(InsideStatusTest::exchange)
         .allMatch(it -> it.cause() == Exchange.Cause.UPDATE && it.first().link().to().equals("n1"));
     assertThat(parts(statuses.getLast())).singleElement().isInstanceOf(InsideClaim.Takes.class);
+  }
+
+  @Test
+  void anErasedDiskIsNewsAndLeavesNothingToReplay() throws Exception {
+    var story = "nodes 2; log on; n2+4 n2>n1; crash n2; n1+1; erase n2";
+
+    var erased = after(story);
+    var restarted = after(story + "; restart n2");
+
+    assertThat(erased.headline())
+        .isEqualTo(new ClusterClaim.Down(List.of("n2"), ClusterClaim.Down.Cause.ERASURE));
+    assertThat(erased.line()).contains(new InsideClaim.Remains(1, false));
+    assertThat(restarted.headline()).isEqualTo(new InsideClaim.Restarted("n2", OptionalLong.of(0)));
+    assertThat(restarted.line())
+        .contains(new InsideClaim.Standing("n2", BigInteger.ZERO, true, false));
   }
 }

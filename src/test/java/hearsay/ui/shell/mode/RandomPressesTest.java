@@ -96,6 +96,15 @@ class RandomPressesTest {
             Presses.CONTINUE,
             Presses.FORGET,
             "answer yes"),
+        List.of(
+            "menu.cluster/advanced/name.log/log.with",
+            "menu.cluster/updates/node.increment/n2",
+            "menu.cluster/node.crash/n2",
+            "menu.cluster/node.erase/n2",
+            Presses.EDIT,
+            Presses.BACK,
+            "menu.cluster/node.erase/n2",
+            "menu.cluster/node.restart/n2"),
         List.of("start lossy", "lesson skip", Presses.RESET, Presses.CONTINUE),
         List.of(
             "start stale-read",

@@ -5,9 +5,11 @@ import hearsay.base.text.Texts;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent.NodeStarted;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.Spread;
+import hearsay.journal.text.EventText;
 import hearsay.ui.model.presentation.Presentation;
 import java.util.List;
 
@@ -66,7 +68,14 @@ public sealed interface ClusterClaim extends Claim {
   }
 
   /// Nodes have crashed one after the other, or a single node has failed.
-  record Down(List<String> affected, boolean isFailure) implements ClusterClaim {
+  record Down(List<String> affected, Cause cause) implements ClusterClaim {
+    public enum Cause {
+      CRASH,
+      FAILURE,
+      /// The node was already down, and has now lost its log.
+      ERASURE
+    }
+
     public String last() {
       return affected.getLast();
     }
@@ -113,10 +122,12 @@ public sealed interface ClusterClaim extends Claim {
       case RequestStatus(var request) -> RequestSentences.sentence(request);
       case CountedAnyway(var request) -> RequestSentences.countedAnyway(request);
       case NoPromiseBroken() -> requests.get("confirmed.kept");
-      case Down(var nodes, var isFailure) ->
-          isFailure
-              ? texts.get("failed", nodes.getLast())
-              : texts.get("crashed", Mentions.text(nodes));
+      case Down(var nodes, var cause) ->
+          switch (cause) {
+            case CRASH -> texts.get("crashed", Mentions.text(nodes));
+            case FAILURE -> texts.get("failed", nodes.getLast());
+            case ERASURE -> EventText.line(new JournalEvent.DiskErased(nodes.getLast()));
+          };
       case Reconnected() -> texts.get("status.reconnected");
       case Narrated(_, var wording) -> wording.text();
       case Restarted(_, var wording) -> wording.toString();

@@ -9,6 +9,7 @@ import hearsay.journal.snapshot.Group;
 import hearsay.journal.spread.Exchange;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
+import hearsay.ui.model.narration.claim.ClusterClaim.Down.Cause;
 import java.util.List;
 import java.util.Optional;
 
@@ -53,15 +54,14 @@ public record StatusInput(
         .anyMatch(member -> member.state().version().compareTo(own) > 0);
   }
 
-  /// The crash or failure that is the latest news.
+  /// The crash, failure or erasure that is the latest news.
   public Optional<ClusterClaim.Down> down() {
-    var change = recent.nodeChange().orElse(null);
-    if (change instanceof JournalEvent.NodeCrashed) {
-      return Optional.of(new ClusterClaim.Down(recent.crashes(), false));
-    }
-    return change instanceof JournalEvent.NodeFailed(var node, _)
-        ? Optional.of(new ClusterClaim.Down(List.of(node), true))
-        : Optional.empty();
+    return recent.nodeChange().map(change -> switch (change) {
+      case JournalEvent.NodeCrashed _ -> new ClusterClaim.Down(recent.crashes(), Cause.CRASH);
+      case JournalEvent.NodeFailed it -> new ClusterClaim.Down(List.of(it.node()), Cause.FAILURE);
+      case JournalEvent.DiskErased it -> new ClusterClaim.Down(List.of(it.node()), Cause.ERASURE);
+      case JournalEvent _ -> null;
+    });
   }
 
   /// The restart that is the latest news.

@@ -173,7 +173,7 @@ public final class CounterNarrator implements DataNarrator {
 
   private Phrase restartText(NodeStarted back) {
     var node = back.node();
-    if (now.environment().isLogged()) {
+    if (now.keptItsLog(node)) {
       return TEXTS.phrase("back.log", node, back.state().version());
     }
     var willCatchUp = now.runsAntiEntropy() && situation.isBehindItsPeers(node) ? 1 : 0;

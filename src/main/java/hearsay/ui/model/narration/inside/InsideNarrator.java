@@ -13,6 +13,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.spread.Exchange;
 import hearsay.journal.spread.Exchange.Leg;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClusterClaim.Down.Cause;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.NewcomerClaim;
@@ -84,19 +85,19 @@ public final class InsideNarrator {
         .restart()
         .filter(_ -> !now.environment().isAmnesiac())
         .map(it ->
-            Words.of(restarted(it), afterRestart(catchUp.orElseGet(() -> standing(it.node())))))
+            Words.of(restarted(it), afterRestart(it, catchUp.orElseGet(() -> standing(it.node())))))
         .or(this::crash);
   }
 
   private Optional<Words> crash() {
-    var isLogged = now.environment().isLogged();
     return situation
         .down()
-        .filter(it -> !it.isFailure() && now.down().stream().noneMatch(NodeSnapshot::isLogDamaged))
+        .filter(it -> it.cause() != Cause.FAILURE)
+        .filter(_ -> now.down().stream().noneMatch(NodeSnapshot::isLogDamaged))
         .map(it ->
             Words.of(
-                new InsideClaim.Crashed(it.affected()),
-                new InsideClaim.Remains(it.affected().size(), isLogged)));
+                it.cause() == Cause.CRASH ? new InsideClaim.Crashed(it.affected()) : it,
+                new InsideClaim.Remains(it.affected().size(), now.keptItsLog(it.last()))));
   }
 
   private Claim restarted(JournalEvent.NodeStarted back) {
@@ -107,8 +108,8 @@ public final class InsideNarrator {
             : OptionalLong.empty());
   }
 
-  private Claim afterRestart(Claim then) {
-    return now.environment().isLogged() ? new InsideClaim.AfterReplay(then) : then;
+  private Claim afterRestart(JournalEvent.NodeStarted back, Claim then) {
+    return now.keptItsLog(back.node()) ? new InsideClaim.AfterReplay(then) : then;
   }
 
   private Claim standing(String node) {
