@@ -52,7 +52,12 @@ record BoxReader(
     boolean forgets = !labels.isClock() && !emptied.isEmpty();
     var read =
         new BoxReader(
-            journal, new Vectors(titles), forgets ? emptied : restarts, forgets, new ArrayList<>(), new ArrayList<>());
+            journal,
+            new Vectors(titles),
+            forgets ? emptied : restarts,
+            forgets,
+            new ArrayList<>(),
+            new ArrayList<>());
     for (var stamped : run.events()) {
       var answer = answer(run, stamped, labels);
       if (answer.isEmpty()) {

@@ -113,10 +113,7 @@ public final class OpenedCards {
     var part =
         card.openedPart(() ->
             new OpenedPart(
-                node,
-                shown.title(),
-                model.nodes(),
-                () -> model.choice().askForLog(true)));
+                node, shown.title(), model.nodes(), () -> model.choice().askForLog(true)));
     parts.put(node, part);
     place(part, metrics, shown, now);
     var concealed = model.presentation().get().concealed();
@@ -141,7 +138,7 @@ public final class OpenedCards {
         Palette.of(model.appearance().darkProperty().get()),
         offer(isRunning, Control.CRASH, card),
         offer(lacksLog, Control.EVERYTHING, card),
- offer(cluster.environment().isRecoverable(node), Control.CRASH, card));
+        offer(cluster.environment().isRecoverable(node), Control.CRASH, card));
   }
 
   private Offer offer(boolean isThere, Control control, CardModel card) {

@@ -6,8 +6,8 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.inside.NodePainter.DiskButton;
 import hearsay.ui.graph.inside.NodePainter;
+import hearsay.ui.graph.inside.NodePainter.DiskButton;
 import hearsay.ui.graph.inside.NodePanel;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.style.Styles;
@@ -107,8 +107,7 @@ final class OpenedPart extends Region {
             : addLogs.isVisible() ? DiskButton.ADD_LOGS : DiskButton.NONE;
     var painter = new NodePainter(box, button);
     pixels.drawBase(
-        List.of(next, colours, button),
-        surface -> painter.paint(next, surface, colours));
+        List.of(next, colours, button), surface -> painter.paint(next, surface, colours));
     pixels.draw(_ -> {});
   }
 }

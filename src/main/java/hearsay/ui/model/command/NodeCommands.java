@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Commands that read, crash, restart and remove nodes, erase their disks and set their clocks. Application thread
-/// only.
+/// Commands that read, crash, restart and remove nodes, erase their disks and set their clocks.
+/// Application thread only.
 public final class NodeCommands {
   /// The clock errors that the menus offer, from slow to fast.
   public static final List<Long> CLOCK_OFFSETS_MILLIS =

@@ -127,7 +127,11 @@ final class InsideClaimChecker {
       }
       case InsideClaim.Crashed(var nodes) -> assertThat(nodes).allMatch(it -> node(it).isDown());
       case InsideClaim.Remains it ->
-          assertThat(it.isLogged() ? now.recoverable() : now.down().stream().filter(down -> !now.keptItsLog(down.name())).toList()).isNotEmpty();
+          assertThat(
+                  it.isLogged()
+                      ? now.recoverable()
+                      : now.down().stream().filter(down -> !now.keptItsLog(down.name())).toList())
+              .isNotEmpty();
       case InsideClaim.Restarted(var node, var records) -> {
         assertThat(node(node).isRunning()).isTrue();
         assertThat(records.isPresent()).isEqualTo(now.environment().isLogged());

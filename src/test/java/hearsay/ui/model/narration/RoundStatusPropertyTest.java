@@ -92,7 +92,9 @@ class RoundStatusPropertyTest {
   private static Step step(ClusterSnapshot now, SplittableRandom random) {
     var node = "n" + random.nextInt(1, now.nodes().size() + 1);
     if (now.node(node).orElseThrow().isDown()) {
-      return now.keptItsLog(node) && random.nextBoolean() ? new Step.Erase(node) : new Step.Restart(node);
+      return now.keptItsLog(node) && random.nextBoolean()
+          ? new Step.Erase(node)
+          : new Step.Restart(node);
     }
     return switch (random.nextInt(28)) {
       case 0, 1, 2, 3, 4, 5 -> new Step.Operate(node, random.nextInt(4) == 0 ? -1 : 1);

@@ -56,12 +56,18 @@ public record StatusInput(
 
   /// The crash, failure or erasure that is the latest news.
   public Optional<ClusterClaim.Down> down() {
-    return recent.nodeChange().map(change -> switch (change) {
-      case JournalEvent.NodeCrashed _ -> new ClusterClaim.Down(recent.crashes(), Cause.CRASH);
-      case JournalEvent.NodeFailed it -> new ClusterClaim.Down(List.of(it.node()), Cause.FAILURE);
-      case JournalEvent.DiskErased it -> new ClusterClaim.Down(List.of(it.node()), Cause.ERASURE);
-      case JournalEvent _ -> null;
-    });
+    return recent
+        .nodeChange()
+        .map(change ->
+            switch (change) {
+              case JournalEvent.NodeCrashed _ ->
+                  new ClusterClaim.Down(recent.crashes(), Cause.CRASH);
+              case JournalEvent.NodeFailed it ->
+                  new ClusterClaim.Down(List.of(it.node()), Cause.FAILURE);
+              case JournalEvent.DiskErased it ->
+                  new ClusterClaim.Down(List.of(it.node()), Cause.ERASURE);
+              case JournalEvent _ -> null;
+            });
   }
 
   /// The restart that is the latest news.
