@@ -9,8 +9,9 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Writes random stories with logs, crashes, partitions and joins. None has a race: no link loses
-/// messages at random, and equal versions of the versioned counter have equal values.
+/// Writes random stories with logs, crashes, erased disks, partitions, joins and pauses. None has a
+/// race: no link loses messages at random, and equal versions of the versioned counter have equal
+/// values.
 public final class FaultStories {
   private static final int STEPS = 14;
   private static final int MAX_NODES = 6;
@@ -32,6 +33,7 @@ public final class FaultStories {
   private final Rule rule;
   private boolean isManual;
   private boolean isSplit;
+  private boolean isPaused;
   private boolean isServerDown;
   private boolean hasNewcomer;
 
@@ -69,7 +71,7 @@ public final class FaultStories {
   private String step() {
     while (true) {
       var step =
-          switch (random.nextInt(15)) {
+          switch (random.nextInt(18)) {
             case 0, 1, 2 -> running.isEmpty() ? "" : update();
             case 3, 4, 5 -> running.isEmpty() ? "" : "crash " + move(running, crashed);
             case 6, 7 -> crashed.isEmpty() ? "" : "restart " + move(crashed, running);
@@ -78,8 +80,10 @@ public final class FaultStories {
             case 10 -> running.isEmpty() || isManual ? "" : concurrentCrash();
             case 11 -> server();
             case 12 -> (isManual = !isManual) ? "manual on" : "manual off";
+            case 14 -> crashed.isEmpty() ? "" : "erase " + pick(crashed);
+            case 15, 16 -> (isPaused = !isPaused) ? "pause" : "play";
             case 13 ->
-                rule != Rule.PN || isManual || running.isEmpty()
+                rule != Rule.PN || isPaused || isManual || running.isEmpty()
                     ? ""
                     : "consistency majority; "
                         + update()

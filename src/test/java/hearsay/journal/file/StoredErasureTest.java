@@ -6,6 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.steps.StepLog;
 import hearsay.story.Stories;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,6 +37,15 @@ class StoredErasureTest {
     assertThat(String.join("\n", lines).matches("(?is).*erase.*")).isEqualTo(version == 17);
     assertThat(SessionFixtures.read(lines).journal().latest().recoverable())
         .isEqualTo(whole.latest().recoverable());
+  }
+
+  @Test
+  void theStoredSampleOfAPausedStoryHasItsSteps() throws Exception {
+    var journal = SessionFile.read(SAMPLES.resolve("pause.hearsay"), _ -> {}).journal();
+
+    assertThat(StepLog.of(journal))
+        .map(it -> it.step().toString())
+        .containsExactly("add 4 at n1", "crash n2", "pause", "restart n2", "play");
   }
 
   @Test

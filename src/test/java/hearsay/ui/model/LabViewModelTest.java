@@ -189,6 +189,7 @@ class LabViewModelTest {
 
   @Test
   void anotherFanoutIsOfferedBesideAClusterThatHasGrown() {
+    viewModel.operations().operate("n1", 1);
     viewModel.choice().shape().setNodes(17);
     lab.until(() -> lab.caption().text().equals(LAB.text("nodes.joined", 14, "")));
 
@@ -199,6 +200,8 @@ class LabViewModelTest {
 
   @Test
   void thatManyWillComeIsSaidBeforeTheyDo() {
+    viewModel.operations().operate("n1", 1);
+    lab.pulse();
     viewModel.choice().shape().setNodes(13);
 
     assertThat(lab.caption().text()).isEqualTo(LAB.text("nodes.changing", 13));
@@ -227,8 +230,6 @@ class LabViewModelTest {
 
   @Test
   void restartingWithAnotherRuleKeepsTheNumberOfNodesAndStartsAtZero() {
-    viewModel.operations().operate("n1", 1);
-    lab.pulse();
     viewModel.choice().askFor(Rule.VERSIONED);
 
     assertThat(viewModel.gate().progressProperty().get())

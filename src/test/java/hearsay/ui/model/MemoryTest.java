@@ -28,7 +28,7 @@ class MemoryTest {
   }
 
   @Test
-  void onlyAChangeOfStorageStartsOver() {
+  void aChangeOfStorageKeepsTheSteps() {
     lab.model().operations().operate("n1", 1);
     lab.until(() -> lab.value("n1") == 1);
 
@@ -39,7 +39,7 @@ class MemoryTest {
     lab.model().choice().askForLog(true);
     lab.pulse();
     assertThat(isLogged()).isTrue();
-    assertThat(lab.value("n1")).isZero();
+    assertThat(lab.value("n1")).isEqualTo(1);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package hearsay.ui.model;
 
-import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,10 +18,12 @@ class WarningsTest {
       lab.until(() -> !lab.now().operations().acknowledged().isEmpty());
       lab.model().choice().askFor(InjectedBug.CLOCK);
       lab.pulse();
-      assertThat(lab.caption().text()).matches(LAB.pattern("choice.fresh", ANY, 0));
+      assertThat(lab.caption().text())
+          .containsSubsequence(LAB.text("difference.no_log"), LAB.text("difference.log"));
       lab.model().choice().askFor(InjectedBug.EARLY_ACK);
       lab.pulse();
-      assertThat(lab.caption().text()).matches(LAB.pattern("choice.fresh", ANY, 1));
+      assertThat(lab.caption().text())
+          .containsSubsequence(LAB.text("difference.log"), LAB.text("difference.no_log"));
     }
   }
 }

@@ -7,13 +7,18 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.ui.model.setup.TwinVariant.Aspect;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Two setups on which the same steps are played, one after the other.
 record SetupChange(ClusterSettings before, ClusterSettings after) {
   private static final Texts TEXTS = Texts.of(SetupChange.class);
-  private static final List<Aspect> ASPECTS =
-      List.of(Aspect.RULE, Aspect.LOG, Aspect.CONSISTENCY, Aspect.GOSSIP);
+  private static final List<Function<ClusterSettings, String>> ASPECTS =
+      List.of(
+          Aspect.RULE::text,
+          it -> TEXTS.get(it.isLogged() ? "difference.log" : "difference.no_log"),
+          Aspect.CONSISTENCY::text,
+          Aspect.GOSSIP::text);
 
   /// Returns the new setup.
   ///
@@ -36,9 +41,8 @@ record SetupChange(ClusterSettings before, ClusterSettings after) {
 
   private String differences(ClusterSettings setup) {
     return ASPECTS.stream()
-        .filter(it -> !it.text(before).equals(it.text(after)))
-        .map(it -> it.text(setup))
-        .distinct()
+        .filter(it -> !it.apply(before).equals(it.apply(after)))
+        .map(it -> it.apply(setup))
         .collect(Collectors.joining(" · "));
   }
 

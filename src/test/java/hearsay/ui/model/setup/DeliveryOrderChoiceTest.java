@@ -111,7 +111,10 @@ class DeliveryOrderChoiceTest {
     assertThat(other().rule()).isEqualTo(Rule.OPERATIONS_CAUSAL);
     assertThat(List.of(atN3(lab.now()), atN3(other()))).containsOnly("0, 0 buffered");
 
-    choose(Rule.OPERATIONS_CAUSAL);
+    model.choice().askFor(Rule.OPERATIONS_CAUSAL);
+    settle();
+    model.choice().confirmation().confirm(); // the comparison ends
+    settle();
     assertThat(model.twin().isRunning()).isFalse();
     assertThat(lab.now().waiting()).hasSize(1);
   }

@@ -51,6 +51,10 @@ class SameEndingTest {
           nodes 2; log on; manual off; n1+1; crash n1; crash n2; restart n2 / n1 down, n2 1
           nodes 2; log on; manual off; n1+1; meanwhile crash n2; crash n1; restart n2 / n1 down, n2 0
           nodes 2; manual off; faults n1-n2 latency 50 s; n1+1; cut n1-n2 / n1 1, n2 1
+          nodes 2; manual off; n1+4; crash n2; pause; restart n2 / n1 4, n2 0
+          nodes 2; manual off; n1+4; crash n2; pause; restart n2; play / n1 4, n2 4
+          nodes 2; log on; manual off; n1+4; crash n2; erase n2; pause; restart n2 / n1 4, n2 0
+          nodes 2; log on; manual off; n1+4; crash n2; n1+1; pause; restart n2 / n1 5, n2 4
           nodes 1; log on; bug early-ack; n1+1; n1+1; crash n1; restart n1 / n1 0
           nodes 3; manual off; split n1 n2 | n3; n3+5; crash n1; crash n2; join / n1 down, n2 down, n3 5, n4 5
           """)
