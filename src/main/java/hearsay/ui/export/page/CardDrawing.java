@@ -171,12 +171,15 @@ final class CardDrawing {
   private void drawCounter(Markup svg, CardState state, CardSlots slots) {
     double spare = height - 2 * pad - header;
     double wanted =
-        Math.max((isFull ? 0.38 : 0.48) * height, RowDrawing.LABELLED_ENTRY * shape.smallest);
+        hasPair(state)
+            ? Math.max(0.28 * height, 1.5 * shape.smallest)
+            : Math.max((isFull ? 0.38 : 0.48) * height, RowDrawing.LABELLED_ENTRY * shape.smallest);
     boolean hasRows =
         RowDrawing.hasState(state.content()) && spare >= RowDrawing.LINE * shape.smallest;
     double rows = hasRows ? Math.min(spare, wanted) : 0;
     double floor = height - pad - rows;
-    double versionRoom = isFull ? Math.min(2.4, Markup.ems(state.version())) * em : 0;
+    boolean isVersionInHeader = isFull && !(hasRows && hasPair(state));
+    double versionRoom = isVersionInHeader ? Math.min(2.4, Markup.ems(state.version())) * em : 0;
     double ems = Markup.ems(state.value());
     double left = 2 * pad + chip;
     double right = width - pad - versionRoom;
@@ -187,7 +190,7 @@ final class CardDrawing {
     double x = isBeside ? Math.max(width / 2, left + size * ems / 2) : width / 2;
     double y = (pad + (isBeside ? 0 : header) + floor) / 2;
     svg.writeMarkup(SvgSurface.escaped(state.value()), "value", x, y, size);
-    if (isFull && svg.fits(state.version(), versionRoom)) {
+    if (isVersionInHeader && svg.fits(state.version(), versionRoom)) {
       svg.write(state.version(), "version", width - pad, pad + header / 2, em, versionRoom);
     }
     if (hasRows) {
@@ -196,7 +199,7 @@ final class CardDrawing {
     }
   }
 
-  /// Whether the version is part of the state, and so stands beside the value.
+  /// Whether the version is part of the state, and so is drawn as prominently as an entry.
   private static boolean hasPair(CardState state) {
     return !state.version().isEmpty() && state.content().has(Kind.VERSION);
   }
@@ -256,15 +259,25 @@ final class CardDrawing {
         : state.heard().isEmpty() ? role : state.heard();
   }
 
+  /// A remark shrinks to about the card's width, and then sticks out before it is shortened.
   private void drawRemarks(Markup svg, CardState state) {
     double size = remarkSize();
-    drawRemark(svg, above(state), "tag above", -0.6 * size, size);
-    drawRemark(svg, below(state), "tag below", shape.metrics.height() + 0.65 * size, size);
-  }
-
-  /// A remark shrinks to about the card's width, and then sticks out before it is shortened.
-  private void drawRemark(Markup svg, String text, String style, double y, double size) {
-    svg.write(text, style, width / 2, y, svg.size(text, size, 1.1 * width), 1.6 * width);
+    double room = 1.6 * width;
+    var badge = svg.shortened(above(state), room);
+    if (!badge.isEmpty()) {
+      double font = svg.size(badge, 0.9 * size, width);
+      double half = font * (Markup.ems(badge) + 1) / 2;
+      var pill = new Box(width / 2 - half, -1.15 * font, 2 * half, 1.3 * font);
+      svg.section(
+          "badge",
+          () -> {
+            svg.rectangle("", pill, pill.height() / 2);
+            svg.write(badge, "chip", width / 2, pill.center().y(), font, room);
+          });
+    }
+    var line = below(state);
+    double y = shape.metrics.height() + 0.65 * size;
+    svg.write(line, "tag below", width / 2, y, svg.size(line, size, 1.1 * width), room);
   }
 
   /// The vector and the buffer fill the bottom of a card. A tiny card has only a count above it.

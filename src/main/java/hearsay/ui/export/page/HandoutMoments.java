@@ -31,26 +31,25 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
       return !presses.getLast().path("stage").asString().equals("diagram");
     }
 
-    /// A question with choices has a picture of its own, among the other questions.
-    boolean isDiscussed() {
-      return presses.stream()
-          .anyMatch(it -> is(it, "say") || (is(it, "ask") && !it.has("question")));
+    boolean isSpokenOf() {
+      return presses.stream().anyMatch(it -> isComment(it) || (hasCards() && is(it, "step")));
     }
   }
 
+  /// Chooses the moments that a scene's words speak of, or the notable ones if it has no words. The
+  /// end is always pictured. The start is not, because it shows only the initial values.
+  ///
   /// @param presses those of the scene that the handout tells
   static HandoutMoments of(JsonNode page, JsonNode scene, List<JsonNode> presses) {
-    var beats = scene.path("isBoardOnly").asBoolean() ? List.<Beat>of() : beats(presses);
+    var beats = scene.path("isBoardOnly").asBoolean() ? List.<Beat>of() : beats(scene, presses);
+    boolean hasWords = hasWords(scene);
     var wanted = new ArrayList<JsonNode>();
     for (int index = 0; index < beats.size(); index++) {
       var beat = beats.get(index);
       if (index == beats.size() - 1
-          || (index > 0 && beat.isDiscussed())
-          || (beat.hasCards() && HandoutPicture.isWaiting(page, scene, beat.millis()))
-          || (beat.hasCards() && HandoutPicture.hasRefusal(scene, beat.millis()))
-          || !Track.at(scene.path("calls"), beat.millis()).isEmpty()
-          || merges(scene, beat)
-          || merges(scene, beats.get(index + 1))) {
+          || (hasWords
+              ? index > 0 && beat.isSpokenOf()
+              : isNotable(page, scene, beat) || merges(scene, beats.get(index + 1)))) {
         wanted.add(beat.presses.getLast());
       }
     }
@@ -67,12 +66,41 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
     return press.path("kind").asString("").equals(kind);
   }
 
-  private static List<Beat> beats(List<JsonNode> presses) {
+  /// Whether the author has written a `say:`, an `ask:` or a `caption:` for a scene.
+  static boolean hasWords(JsonNode scene) {
+    return scene.path("presses").valueStream().anyMatch(it -> isComment(it) || is(it, "step"));
+  }
+
+  private static boolean isComment(JsonNode press) {
+    return is(press, "say") || is(press, "ask");
+  }
+
+  /// Whether a press leads to a new moment. Words may come with steps that change no card.
+  static boolean advances(JsonNode scene, JsonNode press) {
+    long from = press.path("from").asLong();
+    long until = press.path("time").asLong();
+    return press.path("hasSteps").asBoolean()
+        && (!isComment(press)
+            || scene
+                .path("nodes")
+                .valueStream()
+                .map(it -> it.path("states"))
+                .anyMatch(it -> !Track.at(it, from).equals(Track.at(it, until))));
+  }
+
+  private static boolean isNotable(JsonNode page, JsonNode scene, Beat beat) {
+    return (beat.hasCards() && HandoutPicture.isWaiting(page, scene, beat.millis()))
+        || (beat.hasCards() && HandoutPicture.hasRefusal(scene, beat.millis()))
+        || !Track.at(scene.path("calls"), beat.millis()).isEmpty()
+        || merges(scene, beat);
+  }
+
+  private static List<Beat> beats(JsonNode scene, List<JsonNode> presses) {
     var beats = new ArrayList<Beat>();
     int first = 0;
     for (int next = 1; next <= presses.size(); next++) {
       if (next == presses.size()
-          || presses.get(next).path("hasSteps").asBoolean()
+          || advances(scene, presses.get(next))
           || (next > 1
               && !presses.get(next).path("stage").equals(presses.get(first).path("stage")))) {
         beats.add(new Beat(presses.subList(first, next)));

@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
 ///
 /// The scenes teach first. A question keeps its words there, because they often introduce the
 /// experiment. Its choices follow after all scenes, away from the result, and the answers come
-/// last.
+/// last. A demo has too few questions for that, so their choices stay in its text.
 final class PageHandout {
   private static final Texts TEXTS = Texts.of(PageHandout.class, "handout");
 
@@ -30,6 +30,11 @@ final class PageHandout {
 
   /// How many of the paragraphs that lead to a question are repeated with it.
   private static final int MAX_CONTEXT = 3;
+
+  private static final String EM_SPACE = "\u2003";
+
+  /// The fewest questions that get pages of their own.
+  private static final int MIN_QUIZ = 3;
 
   /// A paragraph or a board.
   private record Words(String tag, String style, String text) {
@@ -69,12 +74,16 @@ final class PageHandout {
       int place, String scene, String context, List<HandoutFigure> figures, JsonNode json) {}
 
   private final JsonNode page;
+  private final boolean hasQuiz;
   private final StringBuilder html = new StringBuilder();
   private final HandoutFigure.Shared shared = new HandoutFigure.Shared();
   private final List<Question> questions = new ArrayList<>();
 
   private PageHandout(JsonNode page) {
     this.page = page;
+    hasQuiz =
+        page.path("scenes").valueStream().mapToInt(it -> it.path("questions").size()).sum()
+            >= MIN_QUIZ;
   }
 
   static String of(JsonNode page, List<StillCalls> calls) {
@@ -89,9 +98,12 @@ final class PageHandout {
         element("p", "status made", made)
             + element("h1", "", SvgSurface.escaped(page.path("title").asString()))
             + element("p", "status no-script", text("no_script"));
-    if (!handout.questions.isEmpty()) {
+    if (handout.hasQuiz) {
       start += element("p", "status", link("questions", text("guide")));
       handout.addQuiz();
+    }
+    if (!handout.questions.isEmpty()) {
+      handout.addAnswers();
     }
     return "<div role=\"main\">%s%s</div>".formatted(start, handout.html);
   }
@@ -109,6 +121,7 @@ final class PageHandout {
     var shown = new HashSet<HandoutFigure>();
     var words = new ArrayList<Words>();
     var told = new ArrayList<Words>();
+    boolean hasWords = HandoutMoments.hasWords(scene);
     int captionEnd = 0;
     int board = -1;
     boolean hasBegun = false;
@@ -117,29 +130,30 @@ final class PageHandout {
         board = press.path("board").asInt();
         words.add(board(scene, press));
       }
-      var said = words(scene, press);
+      var said = hasWords ? written(press) : narrated(scene, press);
       words.addAll(said);
-      if (press.path("hasSteps").asBoolean()) {
+      if (HandoutMoments.advances(scene, press)) {
         captionEnd = words.size();
         hasBegun = true;
       }
-      boolean isQuestion = is(press, "ask") && press.has("question");
-      if (isQuestion) {
+      if (is(press, "ask") && press.has("question")) {
         int place = press.path("question").asInt();
         // Before the first step, a picture would show only the initial values.
         var figures = hasBegun ? List.of(picture.at(press)) : List.<HandoutFigure>of();
         var json = scene.path("questions").path(place);
         questions.add(
             new Question(place, heading, context(told, board(scene, press)), figures, json));
+        if (!hasQuiz) {
+          var choices = json.path("choices").valueStream().map(PageHandout::lettered);
+          words.add(new Words("p", "", choices.collect(Collectors.joining(EM_SPACE))));
+        }
       } else {
         told.addAll(said);
       }
       var figure = moments.presses().contains(press) ? picture.at(press) : null;
       if (figure != null && shown.add(figure)) {
-        // A question introduces the next step, and so belongs to the next picture.
-        var own = words.subList(0, words.size() - (isQuestion ? said.size() : 0));
-        passages.add(passage(own, captionEnd, figure));
-        own.clear();
+        passages.add(passage(words, captionEnd, figure));
+        words.clear();
         captionEnd = 0;
       }
     }
@@ -152,19 +166,19 @@ final class PageHandout {
     html.append("</section>\n");
   }
 
-  /// Returns what a press says or does, if anything.
-  private static List<Words> words(JsonNode scene, JsonNode press) {
-    var text = press.path("words").asString("");
-    var style = is(press, "ask") ? "asked" : "";
-    if (press.path("hasSteps").asBoolean()) {
-      if (!press.has("words")) {
-        text = Track.at(scene.path("captions"), press.path("time").asLong()).asString("");
-      }
-      var step = press.path("step").asString();
-      text =
-          step.isEmpty() || text.isEmpty() ? step + text : step + " – " + Direction.isolated(text);
-    }
-    return text.isEmpty() || is(press, "scene") ? List.of() : List.of(new Words("p", style, text));
+  /// Returns the author's words for a press, if any. The style is their kind.
+  private static List<Words> written(JsonNode press) {
+    return press.has("words") && !is(press, "scene")
+        ? List.of(new Words("p", press.path("kind").asString(), press.path("words").asString()))
+        : List.of();
+  }
+
+  /// Returns the steps of a press, if any, and what the message bar says about them.
+  private static List<Words> narrated(JsonNode scene, JsonNode press) {
+    var step = press.path("step").asString();
+    var result = Track.at(scene.path("captions"), press.path("time").asLong()).asString("");
+    var text = result.isEmpty() ? step : step + " – " + Direction.isolated(result);
+    return step.isEmpty() ? List.of() : List.of(new Words("p", "step", text));
   }
 
   private static Words board(JsonNode scene, JsonNode press) {
@@ -175,7 +189,7 @@ final class PageHandout {
   /// @param captionEnd how many of the words reach up to the step that is pictured
   private static Passage passage(List<Words> words, int captionEnd, HandoutFigure figure) {
     var before = new ArrayList<>(words.subList(0, captionEnd));
-    if (captionEnd > 0) {
+    if (captionEnd > 0 && before.getLast().style.equals("step")) {
       var caption = before.removeLast();
       before.add(new Words(caption.tag, "caption", caption.text));
     }
@@ -194,7 +208,7 @@ final class PageHandout {
           && next.canShareRow()
           && next.lead().isEmpty()) {
         var attached =
-            last(passage.before, 2).stream().dropWhile(it -> it.style.isEmpty()).toList();
+            last(passage.before, 2).stream().dropWhile(it -> !it.style.equals("caption")).toList();
         addLead(passage.before.subList(0, passage.before.size() - attached.size()));
         html.append("<div class=\"pair\">");
         addPassage(passage, attached, explained);
@@ -249,7 +263,11 @@ final class PageHandout {
     for (int number = 1; number <= questions.size(); number++) {
       addQuestion(questions.get(number - 1), number, explained);
     }
-    html.append("</section>\n<section id=\"answers\" class=\"apart\">");
+    html.append("</section>\n");
+  }
+
+  private void addAnswers() {
+    html.append("<section id=\"answers\"%s>".formatted(hasQuiz ? " class=\"apart\"" : ""));
     html.append(element("h2", "", text("answers"))).append("<div>");
     for (int number = 1; number <= questions.size(); number++) {
       addAnswer(questions.get(number - 1).json, number);
@@ -270,7 +288,7 @@ final class PageHandout {
     html.append(question.context).append("</div>");
     question.figures.forEach(figure -> html.append(figure.html(shared, explained)));
     html.append("<div>")
-        .append(new Words("p", "asked", question.json.path("text").asString()).html());
+        .append(new Words("p", "ask", question.json.path("text").asString()).html());
     html.append("<div class=\"choices\">");
     question
         .json
@@ -283,8 +301,10 @@ final class PageHandout {
 
   private void addAnswer(JsonNode question, int number) {
     html.append("<div class=\"answer\" id=\"answer-%s\">".formatted(number));
-    html.append(element("h3", "", link("question-" + number, text("question", number))));
-    html.append(new Words("p", "asked", question.path("text").asString()).html());
+    if (hasQuiz) {
+      html.append(element("h3", "", link("question-" + number, text("question", number))));
+    }
+    html.append(new Words("p", "ask", question.path("text").asString()).html());
     for (var choice : question.path("choices")) {
       boolean isRight = choice.path("isRight").asBoolean();
       var verdict = new Words("b", "", (isRight ? "✓ " : "✗ ") + lettered(choice));

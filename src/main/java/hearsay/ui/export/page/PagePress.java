@@ -152,7 +152,7 @@ record PagePress(
   }
 
   boolean hasCaption() {
-    return hasSteps && step.isEmpty();
+    return words.filter(it -> it.kind() == Press.Kind.STEP).isPresent();
   }
 
   boolean hasDiagram() {

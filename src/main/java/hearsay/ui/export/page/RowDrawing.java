@@ -4,6 +4,7 @@ import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Description.Row;
+import hearsay.journal.description.Replicas;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardContent;
@@ -23,16 +24,12 @@ record RowDrawing(Markup svg, double em) {
   private static final StateExcerpt.Room EXCERPT = new StateExcerpt.Room(25, 2, _ -> 1);
 
   static boolean hasState(CardContent content) {
-    return content.has(Kind.PRINTED) || !entries(content).isEmpty();
+    return content.has(Kind.PRINTED) || content.has(Kind.VERSION) || !entries(content).isEmpty();
   }
 
-  /// A version becomes a cell, so that its changes are outlined.
   private static List<Cell> entries(CardContent content) {
-    return content.rows(Kind.ENTRIES, Kind.BAR, Kind.VERSION).stream()
-        .flatMap(row ->
-            row.kind() == Kind.VERSION
-                ? Stream.of(Cell.of(row.label(), Cell.NEUTRAL))
-                : row.cells().stream())
+    return content.rows(Kind.ENTRIES, Kind.BAR).stream()
+        .flatMap(row -> row.cells().stream())
         .toList();
   }
 
@@ -42,27 +39,60 @@ record RowDrawing(Markup svg, double em) {
       var text = content.rows(Kind.PRINTED).getFirst().content();
       drawPrinted(
           content.letter(), StateExcerpt.of(text, content.differsAt(), EXCERPT).lines(), box);
+    } else if (content.has(Kind.VERSION)) {
+      drawVersion(content.rows(Kind.VERSION).getFirst().brief(), box, slots);
     } else {
       drawEntries(entries(content), content.has(Kind.BAR), box, slots);
     }
   }
 
+  /// A version is drawn as an entry, so that its changes are outlined.
+  private void drawVersion(String version, Box box, CardSlots slots) {
+    double size = svg.size(version, 0.72 * box.height(), 0.9 * box.width());
+    var middle = box.center();
+    var chip =
+        Box.around(middle, Math.min(box.width(), size * (Markup.ems(version) + 1)), box.height());
+    slots.put(null, chip);
+    svg.group(
+        "entry",
+        Cell.NEUTRAL,
+        entry -> {
+          entry.rectangle("", chip, 4);
+          entry.write(version, "amount", middle.x(), middle.y(), size, box.width());
+        });
+  }
+
   /// Fills a box with cells or a stacked bar. A cell without room has no label, or only its colour.
   private void drawEntries(List<Cell> cells, boolean isBar, Box box, CardSlots slots) {
     boolean isStacked = isBar && cells.size() > 1;
-    double gap = isStacked ? 0.5 : Math.min(3, 0.08 * box.width() / cells.size());
+    double plus = Math.max(svg.smallest(), 0.3 * box.height());
+    double share = box.width() / cells.size();
+    // The entries add up to the value. The signs are left out if they would crowd the cells.
+    boolean hasPlus =
+        !isBar
+            && cells.stream()
+                .allMatch(it ->
+                    svg.fits(it.label(), share - 2 * plus)
+                        && svg.fits(it.figure(), share - 2 * plus));
+    double gap = isStacked ? 0.5 : hasPlus ? plus : Math.min(3, 0.08 * share);
     double total = Math.max(1, cells.stream().mapToDouble(Cell::updates).sum());
     double inset = isStacked ? 0.2 * box.height() : 0;
     double x = box.x();
     for (var cell : cells) {
       double step = (box.width() + gap) * (isStacked ? cell.updates() / total : 1.0 / cells.size());
       var place = new Box(x, box.y() + inset, Math.max(0.5, step - gap), box.height() - 2 * inset);
-      if (cell.replica() != null) {
-        slots.put(cell.replica(), place);
+      var replica = cell.replica();
+      if (replica != null) {
+        slots.put(replica, place);
+      }
+      if (hasPlus && x > box.x()) {
+        svg.writeMarkup("+", "label", x - gap / 2, box.y() + 0.7 * box.height(), plus);
       }
       svg.group(
           style(cell),
-          cell.colour(),
+          replica != null && cell.is(Mark.MISSING)
+              ? Replicas.colour(replica.name())
+              : cell.colour(),
           entry -> {
             entry.rectangle("", place, isStacked ? 0 : 4);
             if (isStacked) {

@@ -57,7 +57,7 @@ function showNode(node, time, since, isMoving, words) {
   card.innerHTML = markup(face) + markup(names[valueAt(node.titles, time)]);
   card.prepend(Object.assign(svg('title'), { textContent: state.spoken || state.title }));
   if (isTagged) tagName(card, box, state.title);
-  for (const remark of card.querySelectorAll('.tag')) keepInside(remark, box.x);
+  for (const remark of card.querySelectorAll('.tag, .badge')) keepInside(remark, box.x);
   if (isMoving && layout.card !== 'tiny') roll(card.querySelector('.value'), oldValue);
   if (before !== face) {
     const old = entriesIn(Object.assign(svg('g'), { innerHTML: markup(before) }));

@@ -22,8 +22,8 @@ class CardDrawingTest {
 
   @ParameterizedTest
   @CsvSource({
-    "SMALL, 160, 60, 1002 n1 2 n2 1000",
-    "SMALL, 160, 44, 1002 2 1000",
+    "SMALL, 160, 60, 1002 n1 2 + n2 1000",
+    "SMALL, 160, 44, 1002 2 + 1000",
     "SMALL, 50, 60, 1002 n1 2 n2",
     "SMALL, 160, 28, 1002",
     "TINY, 40, 40, 1002",
@@ -39,6 +39,18 @@ class CardDrawingTest {
     var face = drawing(size, width, height, List.of("n1")).face(state);
 
     assertThat(String.join(" ", texts(face))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FULL, 160, 100", "SMALL, 110, 56"})
+  void aVersionedCardShowsItsVersionOnce(CardSize size, double width, double height) {
+    var row = new Row(Kind.VERSION, "version 4", "v4", List.of());
+    var content = new CardContent(List.of(row), null, "", 0, 0);
+    var state =
+        new CardState("7", "v4", content, "", "", "", GossipRole.NONE, false, false, false, "");
+
+    assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
+        .containsExactly("7", "v4");
   }
 
   @Test

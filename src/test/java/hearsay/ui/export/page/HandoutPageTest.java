@@ -47,6 +47,28 @@ class HandoutPageTest {
       say: It counts.
       """;
 
+  private static final String PARTITION =
+      """
+      title: Two data centres
+      scene: 43 seconds
+      rule versioned; names West1 West2 East1 East2; manual off
+      say: East holds the primary database.
+      caption: A write at East reaches everyone.
+      East1+1
+      caption: The link between the coasts fails.
+      split West: West1 West2 | East: East1 East2
+      caption: East accepts two writes.
+      East1+1; East1+1
+      caption: West accepts three writes.
+      West1+1; West1+1; West1+1
+      ask: Six writes were acknowledged. What will the replicas show?
+      wrong: 6 | A version says nothing about the other side.
+      right: 4 | The higher version replaces the other.
+      caption: The link is back.
+      heal all
+      say: Two writes are gone.
+      """;
+
   /// The width of A4 within the margins, and 7 points, in CSS pixels.
   private static final int PAPER_WIDTH = 695;
 
@@ -142,6 +164,54 @@ class HandoutPageTest {
   }
 
   @Test
+  void aSceneWithWordsPrintsOnlyThoseAndPicturesEachMomentThatTheySpeakOf() throws Exception {
+    read(
+        browser.export(
+            """
+            nodes 3; manual off
+            say: Three replicas.
+            n1+1
+            n3+2
+            caption: n3 crashes.
+            crash n3
+            n2+1
+            manual on
+            restart n3
+            ask: What will it show?
+            caption: It is repaired.
+            manual off
+            """));
+
+    assertThat(texts("section p"))
+        .containsExactly("Three replicas.", "n3 crashes.", "What will it show?", "It is repaired.");
+    assertThat(each("figure", "[...it.querySelectorAll('.value')].map(v => v.textContent).join()"))
+        .containsExactly("3,3", "4,4,0", "4,4,4");
+  }
+
+  @Test
+  void aSceneWithoutWordsListsItsStepsEvenIfAnotherHasWords() throws Exception {
+    read(browser.export("scene: A\nnodes 2\nn1+1\nsay: One.\nscene: B\nnodes 2\nn2+5\nn2+2"));
+
+    assertThat(texts("section p"))
+        .satisfiesExactly(
+            it -> assertThat(it).isEqualTo("One."),
+            it -> assertThat(it).startsWith("n2+5"),
+            it -> assertThat(it).startsWith("n2+2"));
+  }
+
+  @Test
+  void aShortDemoFitsOnOnePageWithItsAnswerLast() throws Exception {
+    read(browser.export(PARTITION));
+
+    assertThat(texts("figure")).hasSize(5);
+    assertThat(String.join(" ", texts("section:not(#answers)")))
+        .containsSubsequence("will the replicas show?", "A: 6", "B: 4", "The link is back.")
+        .doesNotContain("says nothing", "replaces the other.", "✓", "✗");
+    assertThat(texts("section:last-of-type .right b")).containsExactly("✓ B: 4");
+    assertThat(Pattern.compile("/MediaBox").matcher(browser.print()).results()).hasSize(1);
+  }
+
+  @Test
   void webAddressesAreLinksAndAllElseStaysText() throws Exception {
     read(browser.export(LECTURE));
 
@@ -171,24 +241,20 @@ class HandoutPageTest {
   }
 
   @Test
-  void sidesArePicturedBeforeAndAfterTheyMerge() throws Exception {
+  void withoutWordsSidesArePicturedBeforeAndAfterTheyMerge() throws Exception {
     read(
         browser.export(
             """
             rule or-set; names Phone Laptop; manual off
-            caption: Milk.
             Phone+milk
-            caption: Apart.
             split Phone | Laptop; together Phone -milk, Laptop +eggs
-            caption: Merged.
             heal everything
-            caption: Later.
             Phone+milk
             """));
 
-    assertThat(texts(".caption")).containsExactly("Apart.", "Merged.", "Later.");
-    assertThat(pictured("Apart.", ".item.in .item-name")).contains("milk");
-    assertThat(pictured("Merged.", ".item.in .item-name")).containsExactly("eggs", "eggs");
+    var items = "[...it.querySelectorAll('.item.in .item-name')].map(i => i.textContent).sort()";
+    assertThat(each("figure", items + ".join()"))
+        .containsExactly("eggs,milk", "eggs,eggs", "eggs,eggs,milk,milk");
   }
 
   @Test
