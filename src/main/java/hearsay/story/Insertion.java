@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// Steps that the user has clicked in a scene, and their place in it. [StoryWriter] writes them.
+/// Lines to add to a scene, and their place in it: the steps that the user has clicked, as
+/// [StoryWriter] writes them, or those of a [WordsTemplate].
 ///
 /// @param steps how many of the scene's steps come before them
 /// @param words how many of its `say:` and `ask:` lines come before them
@@ -36,17 +37,8 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
     if (renumbers) {
       throw new StoryException(REASONS.get("renumbers"));
     }
-    var gap = gapIn(story.prose().text().lines().toList(), scene);
-    gap = gap.above() == gap.below() ? divided(gap, scene) : gap;
-    var text = new ArrayList<>(gap.text());
-    if (gap.above() >= gap.below()) {
-      throw invalid(text, gap.above());
-    }
-    var added = new ArrayList<>(lines);
-    if (gap.followsWords()) { // words wait for the gossip to settle
-      added.set(0, added.getFirst().replaceFirst("^" + StoryParser.CONCURRENT + " ", ""));
-    }
-    text.addAll(gap.linesBefore(), added);
+    var text = new ArrayList<>(story.prose().text().lines().toList());
+    var _ = addTo(text, scene);
     try {
       // Without a `nodes` line, naming a node that has joined would enlarge the first cluster.
       var longer = Story.parse(parse(text).withNodes(story.opening().nodes()).prose().text());
@@ -55,6 +47,26 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
     } catch (StoryException wrong) {
       throw invalid(text, wrong.line());
     }
+  }
+
+  /// Adds the lines to those of a valid story, and returns the index of the first. It does not
+  /// check the result.
+  ///
+  /// @throws StoryException if their place is within a line that cannot be divided
+  int addTo(List<String> text, int scene) throws StoryException {
+    var gap = gapIn(List.copyOf(text), scene);
+    gap = gap.above() == gap.below() ? divided(gap, scene) : gap;
+    if (gap.above() >= gap.below()) {
+      throw invalid(gap.text(), gap.above());
+    }
+    var added = new ArrayList<>(lines);
+    if (gap.followsWords() && !added.isEmpty()) { // words wait for the gossip to settle
+      added.set(0, added.getFirst().replaceFirst("^" + StoryParser.CONCURRENT + " ", ""));
+    }
+    text.clear();
+    text.addAll(gap.text());
+    text.addAll(gap.linesBefore(), added);
+    return gap.linesBefore();
   }
 
   private static Story parse(List<String> text) throws StoryException {

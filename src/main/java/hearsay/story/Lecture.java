@@ -174,8 +174,19 @@ public record Lecture(List<Story> stories, List<StoryWarning> warnings) {
             .orElse(line));
   }
 
+  /// The last press of the last scene.
+  public Position end() {
+    var scenes = scenes();
+    return new Position(scenes.size() - 1, scenes.getLast().presses().size() - 1);
+  }
+
   /// Returns where a position of an earlier version of this text now is.
   public Position find(Lecture earlier, Position position) {
     return PositionMatch.find(earlier, position, this);
+  }
+
+  /// Like [#find], but it neither stops at a new question nor takes a large edit for another story.
+  public Position align(Lecture earlier, Position position) {
+    return PositionMatch.align(earlier, position, this);
   }
 }

@@ -150,6 +150,9 @@ final class LectureParser {
     if (mayBeGarbled.test(rest)) {
       throw StoryException.of(ErrorKind.FATAL, "words.encoding", typed);
     }
+    if (written.keyword().isChoice() && written.text().isEmpty()) {
+      return; // the author has not needed this line of a WordsTemplate
+    }
     int line = number(index);
     var cues = commands.cues();
     try {

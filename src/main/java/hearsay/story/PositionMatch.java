@@ -104,6 +104,10 @@ final class PositionMatch {
     return found;
   }
 
+  static Lecture.Position align(Lecture before, Lecture.Position position, Lecture after) {
+    return align(Keys.of(before).scenes(), position, Keys.of(after).scenes());
+  }
+
   /// Counts the keys that `others` lacks.
   private static long missing(List<Key> keys, List<Key> others) {
     var known = Set.copyOf(others);

@@ -248,7 +248,16 @@ public final class LabViewModel implements AutoCloseable {
     storyPlayer.setOnOpened(
         new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
-    steps = new Steps(run, modes, presentation, afterLast, lessons, picks, editor::keepingClicks);
+    steps =
+        new Steps(
+            run,
+            modes,
+            presentation,
+            afterLast,
+            lessons,
+            picks,
+            editor::keepingClicks,
+            editor::keepingEdits);
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.addStill(_ -> presets.onFrame());

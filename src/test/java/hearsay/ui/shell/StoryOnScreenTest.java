@@ -96,7 +96,7 @@ class StoryOnScreenTest {
 
     lab.robot().write(" p3").type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.ENTER);
 
-    lab.until(() -> area.getSelectedText().equals("n1+1 p3") && area.isFocused());
+    lab.until(() -> lab.viewModel().editor().mistakeProperty().get() != null && area.isFocused());
     lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
     lab.until(() -> !area.getText().contains("p3"));
     untilValues("1", "0", "0");

@@ -9,6 +9,7 @@ import hearsay.run.StoryDraft;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
 import hearsay.story.StoryException;
+import hearsay.story.WordsTemplate;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.mode.ModeSwitch;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +62,9 @@ public final class StoryEditor {
 
   /// Whether the text was just applied, which leaves the caret where the user is working.
   private boolean keepsCaret;
+
+  /// Whether words have been added since the text was last applied. Applying it then shows them.
+  private boolean hasAddedWords;
 
   /// The story to which the text belongs.
   private StoryDocument owner = new StoryDocument("");
@@ -152,6 +157,11 @@ public final class StoryEditor {
     });
   }
 
+  /// Opens the editor on a story that has only the setup shown. Asks first about unsaved edits.
+  public void newStory() {
+    modes.startNew(() -> player.startEmpty(this::openNow));
+  }
+
   /// Shows the text of a file that cannot be played. It becomes a new story when it is applied.
   void repair(Path file, String content, StoryException wrong) {
     modes.startNew(() -> {
@@ -224,6 +234,21 @@ public final class StoryEditor {
     documents.values().forEach(StoryDocument::giveUp);
   }
 
+  /// Runs *Next*, which would pass over typed lines unless they are applied first. If they are
+  /// wrong, it lists the mistakes and moves in the story as it was. It belongs in a press.
+  public void keepingEdits(Runnable next) {
+    if (isOpen) {
+      update();
+    }
+    var typed =
+        shown.get() && isEdited() && owner.equals(shownDocument()) && canAdopt()
+            ? parse()
+            : Optional.<Lecture>empty();
+    typed.ifPresent(
+        story -> play(story, draft -> story.align(draft.lecture(), draft.position()), () -> {}));
+    run.submit(() -> keepingClicks(next));
+  }
+
   /// Runs a move that discards improvised steps. Those that the editor has shown are the user's
   /// work, and become a part of the story instead. It belongs in a press.
   public void keepingClicks(Runnable move) {
@@ -280,6 +305,7 @@ public final class StoryEditor {
     type(original);
     followed = List.of();
     keepsCaret = false;
+    hasAddedWords = false;
   }
 
   /// The document of the edited text, or else of the story shown.
@@ -311,6 +337,50 @@ public final class StoryEditor {
                 now);
       }
     });
+  }
+
+  /// Inserts the line for a sentence after the press shown, and after any words typed there.
+  ///
+  /// @param atWords takes the position in the text at which the user types
+  public void addWords(IntConsumer atWords) {
+    add(/* isQuestion= */ false, atWords);
+  }
+
+  /// Like [#addWords], for a question and its choices.
+  public void addQuestion(IntConsumer atWords) {
+    add(/* isQuestion= */ true, atWords);
+  }
+
+  private void add(boolean isQuestion, IntConsumer atWords) {
+    run.submit(() -> {
+      update();
+      parse().ifPresent(story -> add(story, isQuestion, atWords));
+    });
+  }
+
+  private void add(Lecture story, boolean isQuestion, IntConsumer atWords) {
+    var after = isOfStoryShown() ? PressShown.latestIn(run.draft(), story) : story.end();
+    try {
+      var divided = WordsTemplate.divided(story, after);
+      hasAddedWords = true;
+      if (divided.isPresent()) {
+        // As typing, the division would conflict with that of a step clicked at the same place.
+        type(divided.get());
+        apply(() -> add(isQuestion, atWords));
+      } else {
+        var template =
+            isQuestion ? WordsTemplate.question(story, after) : WordsTemplate.words(story, after);
+        type(template.text());
+        atWords.accept(template.caret());
+      }
+    } catch (StoryException noPlace) {
+      mistake.set(new Mistake(0, String.valueOf(noPlace.getMessage())));
+    }
+  }
+
+  /// Whether the text is an edit of the story shown, which has a press to find in it.
+  private boolean isOfStoryShown() {
+    return owner.equals(shownDocument()) && !run.draft().lecture().stories().isEmpty();
   }
 
   /// Ends the text with an empty scene that has the current setup, and shows that scene.
@@ -371,10 +441,12 @@ public final class StoryEditor {
   }
 
   private void applyNow(Runnable then) {
-    parse().ifPresent(story -> play(story, then));
+    parse().ifPresent(story -> play(story, draft -> PressShown.latestIn(draft, story), then));
   }
 
-  private void play(Lecture story, Runnable then) {
+  /// @param place finds the press to show if words have been added
+  private void play(Lecture story, Function<StoryDraft, Lecture.Position> place, Runnable then) {
+    var wanted = hasAddedWords && isOfStoryShown() ? place.apply(run.draft()) : null;
     var applied = text.get();
     var document = owner;
     Runnable done =
@@ -387,10 +459,23 @@ public final class StoryEditor {
           // The editor may close before it has followed the new run.
           document.setEdited(story, /* hasText= */ !story.text().isEmpty());
           original = applied;
+          hasAddedWords = false;
+          if (wanted != null) {
+            goTo(wanted);
+          }
           then.run();
           keepsCaret = true;
         };
     player.start(story, /* isRevision= */ owner.equals(shownDocument()), done);
+  }
+
+  private void goTo(Lecture.Position position) {
+    run.submit(() -> {
+      if (run.script().outline().index() != position.scene()) {
+        run.goToScene(position.scene());
+      }
+      run.submit(() -> run.goToPress(run.script().place().run().presses().get(position.press())));
+    });
   }
 
   public void onFrame() {

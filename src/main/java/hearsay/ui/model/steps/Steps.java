@@ -43,6 +43,7 @@ public final class Steps {
   private final AfterLastStep afterLast;
   private final ModeSwitch modes;
   private final ShownPresentation presentation;
+  private final Consumer<Runnable> keepingClicks;
   private final Consumer<Runnable> keepingEdits;
   private final Lessons lessons;
   private final TopicScenes topic;
@@ -58,7 +59,8 @@ public final class Steps {
 
   private Runnable onUnanswered = () -> {};
 
-  /// @param keepingEdits runs a move that discards improvised steps, but keeps those of the editor
+  /// @param keepingClicks runs a move that discards improvised steps, but keeps those of the editor
+  /// @param keepingEdits does the same for *Next*, and first applies what is typed in the editor
   public Steps(
       RunController run,
       ModeSwitch modes,
@@ -66,9 +68,11 @@ public final class Steps {
       AfterLastStep afterLast,
       Lessons lessons,
       Picks picks,
+      Consumer<Runnable> keepingClicks,
       Consumer<Runnable> keepingEdits) {
     this.modes = modes;
     this.presentation = presentation;
+    this.keepingClicks = keepingClicks;
     this.keepingEdits = keepingEdits;
     this.run = run;
     timeline = afterLast.timeline();
@@ -238,7 +242,7 @@ public final class Steps {
     gate.press(() -> {
       if (canJump()) {
         leaveMoment();
-        keepingEdits.accept(move);
+        keepingClicks.accept(move);
       }
     });
   }

@@ -157,6 +157,18 @@ public final class StoryPlayer {
     }
   }
 
+  /// Begins a story without steps, on a fresh cluster with the setup shown. It has no text, so that
+  /// further changes to the setup do not become steps. It belongs in a press.
+  public void startEmpty(Runnable done) {
+    choice.start(
+        Scene.Kind.USER,
+        choice.setup(),
+        () -> {
+          run.beginStory();
+          done.run();
+        });
+  }
+
   /// Returns the settings on which the story shown can be played again beside the window, on nodes
   /// that no other machine can reach. It is empty if the story's rule file is no longer running.
   public Optional<Function<Story, ClusterSettings>> privateBase() {

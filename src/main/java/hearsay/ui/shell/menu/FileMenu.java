@@ -97,6 +97,8 @@ public final class FileMenu {
     BooleanSupplier hasRecording = () -> !sessions.recordingProperty().get().isEmpty();
     return ActionGroup.of(
         "menu.file",
+        Action.of("file.new_story", stories.editor()::newStory)
+            .enabledIf(stories.editor()::isAvailable),
         Action.of("file.open", () -> open(owner)).withKeys(Shortcut.control(KeyCode.O)),
         ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
         SEPARATOR,

@@ -1,6 +1,7 @@
 package hearsay.ui.shell.pane;
 
 import hearsay.base.text.Texts;
+import hearsay.story.WordsTemplate;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
@@ -18,7 +20,6 @@ import javafx.css.PseudoClass;
 import javafx.geometry.VPos;
 import javafx.scene.Node;
 import javafx.scene.TraversalDirection;
-import javafx.scene.control.IndexRange;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextArea;
@@ -60,9 +61,12 @@ public final class StoryPane extends VBox {
     setMinSize(0, 0);
     area.setId("storyText");
     area.setPrefHeight(0);
-    setVgrow(area, Priority.ALWAYS);
     LocalizedBindings.bind(area.accessibleTextProperty(), () -> TEXTS.get("editor.title"));
-    getChildren().addAll(hints(), area, status(), buttons(save));
+    var numbered = new BorderPane(area);
+    numbered.setLeft(
+        new LineNumbers(area, editor.mistakeProperty().map(StoryEditor.Mistake::line).orElse(0)));
+    setVgrow(numbered, Priority.ALWAYS);
+    getChildren().addAll(hints(), additions(), numbered, status(), buttons(save));
     addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
     editor.textProperty().subscribe(this::follow);
     editor.lineProperty().subscribe((_, _) -> showPlace());
@@ -95,7 +99,8 @@ public final class StoryPane extends VBox {
   /// Whether the story's text has the focus and uses this key, with or without Ctrl. The keys of a
   /// remote play the story, unless the text has changes that are not applied.
   public static boolean needs(@Nullable Node focused, KeyCode code) {
-    if (!(focused instanceof TextArea && focused.getParent() instanceof StoryPane pane)) {
+    if (!(focused instanceof TextArea
+        && focused.getParent().getParent() instanceof StoryPane pane)) {
       return false;
     }
     return (code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP)
@@ -122,8 +127,14 @@ public final class StoryPane extends VBox {
   private static Node hints() {
     var grid = new GridPane();
     grid.getStyleClass().add("story-hints");
-    for (var kind : List.of("scene", "say", "ask", "right", "caption", "board", "note", "step")) {
-      var example = new Label(kind.equals("step") ? "n1+1" : kind + ":");
+    for (var kind : List.of("scene", "names", "right", "caption", "board", "note", "step")) {
+      var example =
+          new Label(
+              switch (kind) {
+                case "step" -> "n1+1";
+                case "names" -> kind;
+                default -> kind + ":";
+              });
       example.getStyleClass().add("story-example");
       example.setMinWidth(USE_PREF_SIZE);
       GridPane.setValignment(example, VPos.TOP);
@@ -134,6 +145,30 @@ public final class StoryPane extends VBox {
     }
     grid.setMinHeight(USE_PREF_SIZE);
     return grid;
+  }
+
+  private Node additions() {
+    return row(
+        addition("editor.words", "storyWords", editor::addWords),
+        addition("editor.question", "storyQuestion", editor::addQuestion),
+        addition("editor.scene", "storyScene", editor::addScene));
+  }
+
+  /// A button that inserts lines, and puts the caret where the user types next.
+  private Node addition(String key, String id, Consumer<IntConsumer> add) {
+    return FormControls.button(
+        () -> TEXTS.get(key),
+        id,
+        () -> {
+          area.requestFocus();
+          add.accept(this::moveCaret);
+        });
+  }
+
+  private static Node row(Node... buttons) {
+    var row = new FlowPane(buttons);
+    row.getStyleClass().add("story-buttons");
+    return row;
   }
 
   private Node status() {
@@ -181,31 +216,24 @@ public final class StoryPane extends VBox {
             "storyApply",
             this::apply);
     apply.getStyleClass().add("accent");
-    var row =
-        new FlowPane(
-            apply,
-            FormControls.button(
-                () -> TEXTS.get("editor.scene"),
-                "storyScene",
-                () -> {
-                  area.requestFocus();
-                  editor.addScene(title -> select(title, title));
-                }),
-            FormControls.button(
-                () -> TEXTS.get("editor.save"),
-                "storySave",
-                () -> {
-                  home.requestFocus();
-                  save.accept(getScene().getWindow());
-                }),
-            FormControls.button(() -> TEXTS.get("editor.close"), "storyClose", editor::close));
-    row.getStyleClass().add("story-buttons");
-    return row;
+    return row(
+        apply,
+        FormControls.button(
+            () -> TEXTS.get("editor.save"),
+            "storySave",
+            () -> {
+              home.requestFocus();
+              save.accept(getScene().getWindow());
+            }),
+        FormControls.button(() -> TEXTS.get("editor.close"), "storyClose", editor::close));
   }
 
   private void pressed(KeyEvent key) {
     if (key.getCode() == KeyCode.ENTER && key.isShortcutDown()) {
       apply();
+      key.consume();
+    } else if (key.getCode() == KeyCode.ENTER && area.equals(key.getTarget()) && isAboveChoice()) {
+      moveCaret(endOfLine(area.getCaretPosition() + 1));
       key.consume();
     } else if (key.getCode() == KeyCode.ESCAPE) {
       editor.close();
@@ -214,6 +242,14 @@ public final class StoryPane extends VBox {
       area.requestFocusTraversal(TraversalDirection.NEXT);
       key.consume();
     }
+  }
+
+  /// Whether the caret ends a line, and the next one is a choice that has yet to be filled in.
+  private boolean isAboveChoice() {
+    int next = area.getCaretPosition() + 1;
+    return area.getSelectedText().isEmpty()
+        && area.getText().startsWith("\n", next - 1)
+        && WordsTemplate.isEmptyChoice(area.getText(next, endOfLine(next)));
   }
 
   private void apply() {
@@ -251,8 +287,7 @@ public final class StoryPane extends VBox {
   }
 
   private void showPlace() {
-    int end = range(editor.lineProperty().get()).getEnd();
-    select(end, end);
+    showLine(editor.lineProperty().get());
   }
 
   private void mark(StoryEditor.@Nullable Mistake mistake) {
@@ -262,15 +297,14 @@ public final class StoryPane extends VBox {
 
       area.requestFocus();
       if (mistake.line() > 0) {
-        var wrong = range(mistake.line());
-        select(wrong.getStart(), wrong.getEnd());
+        showLine(mistake.line());
       }
     }
   }
 
-  /// Selects a range, and scrolls to it and to what follows. The area scrolls only when a layout
+  /// Moves the caret, and scrolls to it and to what follows. The area scrolls only when a layout
   /// finds that its caret has moved.
-  private void select(int anchor, int caret) {
+  private void moveCaret(int caret) {
     if (getScene() != null) {
       applyCss();
       for (int position : List.of(0, caret + CONTEXT_CHARS)) {
@@ -278,14 +312,19 @@ public final class StoryPane extends VBox {
         getScene().getRoot().layout();
       }
     }
-    area.selectRange(anchor, caret);
+    area.positionCaret(caret);
   }
 
-  /// Returns the characters of a line, which is counted from 1.
-  private IndexRange range(int line) {
+  /// Moves the caret to the end of a line, which is counted from 1. It selects nothing, because the
+  /// next key would erase a selection.
+  private void showLine(int line) {
     var lines = area.getText().split("\\R", -1);
     int index = Math.min(line, lines.length) - 1;
     int start = Stream.of(lines).limit(index).mapToInt(it -> it.length() + 1).sum();
-    return new IndexRange(start, start + lines[index].length());
+    moveCaret(endOfLine(start));
+  }
+
+  private int endOfLine(int position) {
+    return (area.getText() + "\n").indexOf('\n', position);
   }
 }

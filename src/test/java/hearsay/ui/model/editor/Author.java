@@ -64,6 +64,28 @@ final class Author implements AutoCloseable {
     act(() -> editor.type(text().replace(from, to)));
   }
 
+  /// Clicks *Add words*, and types at the caret.
+  void addWords(String words) {
+    act(() -> editor.addWords(caret -> fillIn(caret, words)));
+  }
+
+  /// Clicks *Add question*, and types the question and its choices.
+  void addQuestion(String question, String right, String... wrong) {
+    act(() -> editor.addQuestion(caret -> fillIn(caret, question, right, wrong)));
+  }
+
+  void fillIn(int caret, String words) {
+    editor.type(new StringBuilder(text()).insert(caret, words).toString());
+  }
+
+  void fillIn(int caret, String question, String right, String... wrong) {
+    fillIn(text().indexOf("right: \n", caret) + "right: ".length(), right);
+    for (var choice : wrong) {
+      fillIn(text().indexOf("wrong: \n", caret) + "wrong: ".length(), choice);
+    }
+    fillIn(caret, question);
+  }
+
   /// Presses Ctrl+S, and chooses `file` if asked.
   void save(Path file) {
     var answers = Prompts.choosingStory(file, dialogs);

@@ -79,12 +79,19 @@ final class RandomEdits {
   /// Takes one action, and waits for its consequences.
   void act() {
     var steps = user.model.steps();
-    switch (random.nextInt(14)) {
+    switch (random.nextInt(16)) {
       case 0, 1, 2 -> take("next", steps::next);
       case 3 -> take("back", steps::back);
       case 4 -> take("apply", user.editor::apply);
       case 5, 6, 7 -> type();
       case 8 -> takeAny(otherActions());
+      case 9 -> take("add words", () -> user.editor.addWords(at -> user.fillIn(at, newWords())));
+      case 10 ->
+          take(
+              "add question",
+              () ->
+                  user.editor.addQuestion(
+                      at -> user.fillIn(at, newWords(), newWords(), newWords())));
       default -> takeAny(clicks());
     }
   }
@@ -186,6 +193,11 @@ final class RandomEdits {
     user.lab.pulse();
     type("say: %s", Integer.MAX_VALUE);
     user.model.operations().operate(second, 1);
+  }
+
+  private String newWords() {
+    typed.add("Word" + typed.size() + any(ENDINGS));
+    return typed.getLast();
   }
 
   private void type() {

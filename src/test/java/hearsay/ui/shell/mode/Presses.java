@@ -4,6 +4,7 @@ import hearsay.story.BundledLecture;
 import hearsay.teach.course.Course;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
@@ -299,8 +300,14 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
                   text.get().stripTrailing() + "\nsay: Line " + text.get().length() + "\n"));
       found.put("editor apply", editor::apply);
       found.put("editor scene", () -> editor.addScene(_ -> {}));
+      found.put("editor words", () -> editor.addWords(at -> fillIn(editor, at)));
+      found.put("editor question", () -> editor.addQuestion(at -> fillIn(editor, at)));
       found.put("editor save", () -> lab.storyFiles().save(window));
       found.put("editor close", editor::close);
     }
+  }
+
+  private static void fillIn(StoryEditor editor, int caret) {
+    editor.type(new StringBuilder(editor.textProperty().get()).insert(caret, "Words").toString());
   }
 }

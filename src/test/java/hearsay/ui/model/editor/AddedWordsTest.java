@@ -1,0 +1,185 @@
+package hearsay.ui.model.editor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import hearsay.run.Outline;
+import hearsay.story.Cue;
+import hearsay.story.Press;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// *Add words* and *Add question*. In the texts, `/` is a line end.
+class AddedWordsTest {
+  private static final String SETUP = "scene: A/nodes 3/";
+
+  @AutoClose private final Author user = new Author();
+  @TempDir private Path directory;
+
+  AddedWordsTest() throws IOException {}
+
+  private void editAfter(String story, int presses) {
+    user.play(story.replace('/', '\n'));
+    user.act(user.editor::open);
+    IntStream.range(0, presses).forEach(_ -> user.next());
+  }
+
+  private String text() {
+    return user.text().replace('\n', '/');
+  }
+
+  private Outline outline() {
+    return user.model.timeline().script().outline();
+  }
+
+  private Press press() {
+    return outline().press().orElseThrow();
+  }
+
+  private void back() {
+    user.act(user.model.steps()::back);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          at the start     | n1+1/                           | 0 | say: new/n1+1/
+          between words    | say: s/note: n/say: t/          | 1 | say: s/note: n/say: new/say: t/
+          several steps    | n1+1 n1+2/                      | 1 | n1+1/say: new/n1+2/
+          before a caption | n1+1/# c/caption: c/n1+2/       | 1 | n1+1/say: new/# c/caption: c/n1+2/
+          after choices    | ask: q/right: a/wrong: b/       | 1 | ask: q/right: a/wrong: b/say: new/
+          at the answer    | ask: q/right: a/wrong: b/       | 2 | ask: q/right: a/wrong: b/say: new/
+          at a scene's end | n1+1//scene: B/n1+2/            | 1 | n1+1/say: new//scene: B/n1+2/
+          in a later scene | scene: B/n1+1/start over/n1+2/  | 3 | scene: B/n1+1/start over/say: new/n1+2/
+          """)
+  void wordsFollowThePressShownAndApplyShowsThem(
+      String kind, String story, int presses, String expected) {
+    editAfter(SETUP + story, presses);
+
+    user.addWords("new");
+    user.act(user.editor::apply);
+
+    assertThat(text()).as(kind).isEqualTo(SETUP + expected);
+    assertThat(press().text()).isEqualTo("new");
+  }
+
+  @Test
+  void furtherAdditionsFollowEarlierOnesThatAreNotApplied() {
+    editAfter(SETUP + "n1+1/say: old/", 1);
+
+    user.addWords("one");
+    user.addQuestion("q", "a", "b");
+    user.addWords("two");
+    user.addWords("three");
+
+    assertThat(text())
+        .isEqualTo(
+            SETUP + "n1+1/say: one/ask: q/wrong: b/right: a/wrong: /say: two/say: three/say: old/");
+  }
+
+  @Test
+  void wordsReachTheirStepsAfterClicksAndBack() {
+    user.act(user.model.delivery()::toggle);
+    user.act(user.editor::open);
+    user.addQuestion("q", "a", "b");
+    user.increment("n1");
+    user.increment("n2");
+    user.addWords("last");
+    back();
+    user.addWords("first");
+
+    user.act(user.editor::apply);
+
+    assertThat(text()).contains("wrong: /n1+1>m1/say: first/n2+1>m2/").endsWith("say: last/");
+    assertThat(press().text()).isEqualTo("first");
+  }
+
+  @Test
+  void clickAfterWordsThatDivideALineRepeatsNoStep() {
+    editAfter(SETUP + "manual off/n1+1 n1+2/", 1);
+    user.addWords("new");
+
+    user.increment("n2");
+
+    assertThat(text()).isEqualTo(SETUP + "manual off/n1+1/say: new/n2+1/n1+2/");
+  }
+
+  @Test
+  void nextShowsWordsThatAreNotApplied() {
+    editAfter(SETUP + "n1+1/n1+2/", 1);
+    user.addWords("one");
+    user.addWords("two");
+
+    user.next();
+
+    assertThat(press().text()).isEqualTo("one");
+    assertThat(user.lab.value("n1")).isEqualTo(1);
+  }
+
+  @Test
+  void emptyChoicesAreSkippedAndTheRightOneChangesItsLetter() throws IOException {
+    editAfter(SETUP, 0);
+    user.addQuestion("first", "a", "b");
+    user.addQuestion("second", "c", "d", "e");
+    var file = directory.resolve("demo.story");
+
+    user.save(file);
+
+    assertThat(Files.readString(file)).isEqualTo(user.text());
+    assertThat(user.model.timeline().script().place().run().presses())
+        .filteredOn(it -> it.kind() == Press.Kind.ASK)
+        .flatExtracting(it -> it.question().choices())
+        .extracting(it -> it.text() + mark(it))
+        .containsExactly("b", "a!", "d", "e", "c!");
+  }
+
+  private static String mark(Cue.Choice choice) {
+    return choice.isRight() ? "!" : "";
+  }
+
+  @Test
+  void lineThatIsLeftEmptyIsPointedOutInsteadOfAddingAnother() {
+    editAfter(SETUP, 0);
+    user.addWords("");
+
+    user.act(() -> user.editor.addWords(_ -> {}));
+
+    assertThat(text()).isEqualTo(SETUP + "say: /");
+    assertThat(user.editor.mistakeProperty().get()).extracting("line").isEqualTo(3);
+  }
+
+  @Test
+  void newStoryHasOnlyTheSetupShown() {
+    editAfter("scene: A/n1+1/scene: B/rule versioned/names Ana Ben/log on/Ana+3/join/", 4);
+
+    user.act(user.editor::newStory);
+
+    assertThat(user.editor.shownProperty().get()).isTrue();
+    assertThat(text()).isEqualTo("rule versioned/nodes 3/names Ana Ben/log on/");
+    assertThat(user.lab.value("n1")).isZero();
+    assertThat(outline().scenes()).hasSize(1);
+  }
+
+  @Test
+  void newStoryAsksAboutUnsavedWordsAndGetsAFileOfItsOwn() {
+    user.increment("n1");
+    user.act(user.editor::open);
+    user.save(directory.resolve("old.story"));
+    user.addWords("mine");
+
+    user.act(user.editor::newStory);
+
+    assertThat(text()).endsWith("n1+1/say: mine/");
+    user.discard();
+    assertThat(text()).isEqualTo("rule pn/nodes 3/manual off/");
+    assertThat(user.model.storyFiles().file()).isEmpty();
+  }
+}
