@@ -13,8 +13,6 @@ public sealed interface Command
         Command.StoryStep,
         Command.StartExternalNode,
         Command.StartOver,
-        Command.Pause,
-        Command.Play,
         Command.Wait,
         Command.Remember {
   /// Counts the moves that a user needs for this command in manual mode. Settings are free.
@@ -25,7 +23,8 @@ public sealed interface Command
       case Step.Join(int count, _) -> count;
       case Step.Leave(var nodes) -> nodes.size();
       case Step.Merge _, Step.Reset _, Step.DeliverCopy _ -> 2;
-      case Step.Move _, Step.Operate _, Step.Read _, Step.Crash _, Step.Restart _ -> 1;
+      case Step.Move _, Step.Operate _, Step.Read _, Step.Crash _, Step.Restart _, Step.Erase _ ->
+          1;
       case Step.Cut _, Step.Split _, Step.Isolate _, Step.Heal _, Step.OnDiscovery _ -> 1;
       case Command _ -> 0;
     };
@@ -75,20 +74,6 @@ public sealed interface Command
     @Override
     public String toString() {
       return rule == null ? "start over" : "start over with " + rule.notation();
-    }
-  }
-
-  record Pause() implements Command {
-    @Override
-    public String toString() {
-      return "pause";
-    }
-  }
-
-  record Play() implements Command {
-    @Override
-    public String toString() {
-      return "play";
     }
   }
 

@@ -79,6 +79,7 @@ public final class StepText {
               TEXTS.get("move.topology", StoredText.translate(topology.text()));
           case Step.Crash(var node) -> TEXTS.get("move.crash", node);
           case Step.Restart(var node) -> TEXTS.get("move.restart", node);
+          case Step.Erase(var node) -> TEXTS.get("move.erase", node);
           case Step.CrashDiscovery _ -> TEXTS.get("move.discovery.crash");
           case Step.RestartDiscovery _ -> TEXTS.get("move.discovery.restart");
           case Step.Reset(var node) -> TEXTS.get("move.reset", node);
@@ -88,6 +89,8 @@ public final class StepText {
           case Step.SetClock(var node, long millis) ->
               EventText.line(new JournalEvent.ClockChanged(node, millis));
           case Step.SetConsistency(var levels) -> RequestText.of(levels);
+          case Step.Pause _ -> TEXTS.get("move.pause");
+          case Step.Play _ -> TEXTS.get("move.play");
           case Step.Amnesia(boolean isOn) -> TEXTS.get("move.amnesia", isOn ? 1 : 0);
           case Step.SetGossip(var mode) -> TEXTS.get("move.gossip", GossipText.of(mode));
           case Step.SetManual(boolean isOn) -> TEXTS.get("move.manual", isOn ? 1 : 0);
