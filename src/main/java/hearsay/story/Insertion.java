@@ -60,7 +60,7 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
       throw invalid(gap.text(), gap.above());
     }
     var added = new ArrayList<>(lines);
-    if (gap.followsWords() && !added.isEmpty()) { // words wait for the gossip to settle
+    if (gap.followsWords()) { // words wait for the gossip to settle
       added.set(0, added.getFirst().replaceFirst("^" + StoryParser.CONCURRENT + " ", ""));
     }
     text.clear();

@@ -1,15 +1,40 @@
 package hearsay.ui.model.editor;
 
+import hearsay.journal.event.JournalEvent;
+import hearsay.journal.verdict.Settling;
+import hearsay.run.Run;
 import hearsay.run.StoryDraft;
 import hearsay.story.Lecture;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/// Finds the press shown in a text whose typing has not been applied.
+/// What *Add words* and *Add question* need to know about the press shown.
 final class PressShown {
   private PressShown() {}
 
-  /// Returns the press shown or, if words have been typed directly after it, the last of those.
+  /// Whether the step before a place has set messages going by themselves that change a node. The
+  /// journal has each of them as delivered or as still to come, so it does not matter how long the
+  /// user has waited.
+  static boolean hasGossip(Run.Place place) {
+    var journal = place.run().journal();
+    var steps = place.run().steps();
+    int taken = place.run().stepsBefore(place.position());
+    if (taken == 0) {
+      return false;
+    }
+    long begin = steps.get(taken - 1).begin();
+    long end = taken < steps.size() ? steps.get(taken).begin() : journal.end();
+    var last = journal.snapshotAt(end);
+    return !last.waitsForUser()
+        && (!Settling.isSettled(last)
+            || journal.read(begin, Math.toIntExact(end - begin)).stream()
+                .anyMatch(entry ->
+                    entry.event() instanceof JournalEvent.FrameDelivered it
+                        && !it.after().equals(it.before())));
+  }
+
+  /// Finds the press in a text whose typing has not been applied. Returns the press shown or, if
+  /// words have been typed directly after it, the last of those.
   static Lecture.Position latestIn(StoryDraft draft, Lecture typed) {
     var shown = typed.align(draft.lecture(), draft.position());
     var applied =

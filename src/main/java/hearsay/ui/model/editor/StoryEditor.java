@@ -361,15 +361,16 @@ public final class StoryEditor {
   private void add(Lecture story, boolean isQuestion, IntConsumer atWords) {
     var after = isOfStoryShown() ? PressShown.latestIn(run.draft(), story) : story.end();
     try {
-      var divided = WordsTemplate.divided(story, after);
+      var template =
+          isQuestion
+              ? WordsTemplate.question(story, after, PressShown.hasGossip(run.script().place()))
+              : WordsTemplate.words(story, after);
       hasAddedWords = true;
-      if (divided.isPresent()) {
-        // As typing, the division would conflict with that of a step clicked at the same place.
-        type(divided.get());
+      if (template.base().lines().count() > story.text().lines().count()) {
+        // As typing, a divided line would conflict with that of a step clicked at the same place.
+        type(template.base());
         apply(() -> add(isQuestion, atWords));
       } else {
-        var template =
-            isQuestion ? WordsTemplate.question(story, after) : WordsTemplate.words(story, after);
         type(template.text());
         atWords.accept(template.caret());
       }
@@ -502,6 +503,7 @@ public final class StoryEditor {
             place.run(),
             List.copyOf(place.run().steps()),
             place.run().journal().latest().waiting().size(),
+            place.run().journal().latest().isPaused(),
             place.taken(),
             script.outline().pressIndex());
     if (isAvailable() && document().equals(shownDocument()) && !state.equals(followed)) {

@@ -8,6 +8,7 @@ import hearsay.story.Press;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,9 @@ class AddedWordsTest {
 
     user.act(user.editor::apply);
 
-    assertThat(text()).contains("wrong: /n1+1>m1/say: first/n2+1>m2/").endsWith("say: last/");
+    assertThat(text())
+        .containsSubsequence("ask: q/", "n1+1>m1/say: first/n2+1>m2/")
+        .endsWith("say: last/");
     assertThat(press().text()).isEqualTo("first");
   }
 
@@ -154,6 +157,65 @@ class AddedWordsTest {
 
     assertThat(text()).isEqualTo(SETUP + "say: /");
     assertThat(user.editor.mistakeProperty().get()).extracting("line").isEqualTo(3);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          an update        | n1+1/crash n2/                   | 1 | pause/n1+1/Q/play/crash n2/
+          earlier words    | say: a/n1+1/say: b/say: c/       | 3 | say: a/pause/n1+1/say: b/Q/play/say: c/
+          a heal           | isolate n1/n1+1/heal all/        | 3 | isolate n1/n1+1/pause/heal all/Q/play/
+          hasty steps      | n1+1/meanwhile n2+1/             | 1 | pause/n1+1/meanwhile n2+1/Q/play/
+          a shared line    | n1+1 n1+2 n1+3/                  | 2 | n1+1/pause/n1+2/Q/play/n1+3/
+          a caption        | caption: c/n1+1/                 | 1 | pause/caption: c/n1+1/Q/play/
+          after a play     | pause/n1+1/play/n2+1/            | 2 | pause/n1+1/play/pause/n2+1/Q/play/
+          no step          | n1+1/                            | 0 | Q/n1+1/
+          a quiet step     | n1+1/crash n2/                   | 2 | n1+1/crash n2/Q/
+          a lone update    | isolate n1/n1+1/                 | 2 | isolate n1/n1+1/Q/
+          manual mode      | manual on/n1+1>m1/m1>n2/         | 3 | manual on/n1+1>m1/m1>n2/Q/
+          a pause          | pause/n1+1/play/                 | 1 | pause/n1+1/Q/play/
+          steps that wait  | caption: c/n1+1 n2+1/            | 1 | caption: c/n1+1 n2+1/Q/
+          an answer        | n1+1/ask: a/say: b/              | 3 | n1+1/ask: a/say: b/Q/
+          a held question  | pause/n1+1/ask: a/play/          | 2 | pause/n1+1/ask: a/play/Q/
+          """)
+  void questionHoldsTheMessagesOfItsStep(String kind, String story, int presses, String expected) {
+    editAfter(SETUP + "manual off/" + story, presses);
+
+    user.addQuestion("q", "a", "b", "c");
+
+    assertThat(text().replaceFirst("ask: q/(\\w+: ./){3}", "Q/"))
+        .as(kind)
+        .isEqualTo(SETUP + "manual off/" + expected);
+  }
+
+  @Test
+  void clickedRepairWaitsForItsQuestionAfterSavingAndOpening() throws IOException {
+    user.act(user.editor::newStory);
+    user.increment("n1");
+    user.act(() -> user.model.nodes().crash("n3"));
+    user.act(() -> user.model.nodes().restart("n3"));
+    assertThat(user.lab.value("n3")).isEqualTo(1);
+    user.addWords("n3 comes back empty.");
+    user.addQuestion("What will n3 show?", "1", "0");
+    user.addWords("Its peers have repaired it.");
+    var file = directory.resolve("demo.story");
+    user.save(file);
+
+    user.play(Files.readString(file));
+    var shown = new ArrayList<String>();
+    for (int press = 1; press <= 6; press++) {
+      user.next();
+      if (press >= 4) {
+        shown.add(press().text() + " " + user.lab.value("n3"));
+      }
+    }
+
+    assertThat(shown)
+        .containsExactly(
+            "n3 comes back empty. 0", "What will n3 show? 0", "Its peers have repaired it. 1");
+    assertThat(press().question().isRevealed()).isTrue();
   }
 
   @Test

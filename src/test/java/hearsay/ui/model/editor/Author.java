@@ -37,9 +37,13 @@ final class Author implements AutoCloseable {
 
   void act(Runnable action) {
     action.run();
-    lab.until(() ->
-        model.sessions().progressProperty().get().isEmpty()
-            && Settling.isSettled(model.cluster().journal().latest()));
+    lab.until(() -> model.sessions().progressProperty().get().isEmpty() && isStill());
+  }
+
+  /// Whether the running cluster's gossip has settled, or is held.
+  boolean isStill() {
+    var now = model.cluster().journal().latest();
+    return now.isPaused() || Settling.isSettled(now);
   }
 
   void play(String story) {

@@ -3,7 +3,6 @@ package hearsay.ui.model.editor;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.verdict.Settling;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import java.util.ArrayList;
@@ -106,10 +105,10 @@ final class RandomEdits {
     action.run();
     user.lab.pulse();
     // A run that continues from a paused moment is paused too.
-    setPaused(false);
-    user.lab.until(() ->
-        !user.model.timeline().isLive()
-            || Settling.isSettled(user.model.cluster().journal().latest()));
+    user.lab.until(() -> !user.model.isBusy());
+    var place = user.model.timeline().script().place();
+    setPaused(place.run().isHeld(place.taken()));
+    user.lab.until(() -> !user.model.timeline().isLive() || user.isStill());
     repairCaptions();
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
 import hearsay.cluster.MemoryHost;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Settling;
@@ -107,17 +108,18 @@ class RandomEditsTest {
 
   private static void assertPlaysTheStage(Lecture lecture, Author user) throws StoryException {
     var place = user.model.timeline().script().place();
-    var shown = notation(place.run().steps().subList(0, place.taken()));
+    var shown = notation(withoutPauses(place.run().steps().subList(0, place.taken())));
     if (shown.isEmpty()) {
       return;
     }
     var values = new ArrayList<Map<String, String>>();
     for (var scene : lecture.scenes()) {
       var run = play(Lecture.of(lecture.endingWith(scene)));
-      var steps = notation(run.steps());
+      var taken = withoutPauses(run.steps());
+      var steps = notation(taken);
       if (steps.size() >= shown.size() && steps.subList(0, shown.size()).equals(shown)) {
-        int next = run.steps().size() - steps.size() + shown.size();
-        long end = next < run.steps().size() ? run.steps().get(next).begin() : run.journal().end();
+        int next = taken.size() - steps.size() + shown.size();
+        long end = next < taken.size() ? taken.get(next).begin() : run.journal().end();
         values.add(values(run.journal().snapshotAt(end)));
       }
     }
@@ -137,6 +139,11 @@ class RandomEditsTest {
       }
       return lecturer.run.script().live();
     }
+  }
+
+  /// A question that is not yet applied adds `pause` and `play`, which must change no value.
+  private static List<TakenStep> withoutPauses(List<TakenStep> steps) {
+    return steps.stream().filter(it -> !(it.step() instanceof Step.OnTime)).toList();
   }
 
   /// Numbers the messages in their order, and leaves out first steps that may become the setup.
