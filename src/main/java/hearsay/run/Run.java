@@ -5,6 +5,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.event.Step;
 import hearsay.journal.file.Session;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.RunStart;
@@ -13,7 +14,9 @@ import hearsay.journal.steps.StoryBookmarks;
 import hearsay.journal.steps.TakenStep;
 import hearsay.story.Cue;
 import hearsay.story.Press;
+import hearsay.story.Renaming;
 import hearsay.story.Story;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -158,6 +161,28 @@ public final class Run {
     return scene;
   }
 
+  /// Gives this run other names, on both sides of a comparison.
+  void rename(Renaming renaming) {
+    var before = steps().stream().map(TakenStep::step).toList();
+    var after = renaming.steps().apply(before);
+    for (var side : counterpart == null ? List.of(this) : List.of(this, counterpart)) {
+      var own = side.steps();
+      var splits = new HashMap<Long, Step.Split>();
+      for (int i = 0; i < Math.min(own.size(), after.size()); i++) {
+        if (after.get(i) instanceof Step.Split split && !split.equals(before.get(i))) {
+          splits.put(own.get(i).end() - 1, split);
+        }
+      }
+      side.journal.rename(renaming.names().list(), splits);
+      side.lastSnapshot = ClusterSnapshot.EMPTY;
+    }
+  }
+
+  void setScene(Scene next) {
+    scene = next;
+    presses = next.presses();
+  }
+
   /// See [Scene#presses].
   public List<Press> presses() {
     return presses;
@@ -231,8 +256,7 @@ public final class Run {
   /// Takes the refused step out of the scene, with those that are concurrent with it.
   void skipRefused() {
     var refused = Story.firstGroup(unplayed());
-    scene = scene.keeping(index -> index < planned || index >= planned + refused.size());
-    presses = scene.presses();
+    setScene(scene.keeping(index -> index < planned || index >= planned + refused.size()));
     isAdapted |= counterpart != null;
     refusal = null;
   }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A scene's position in the [Script]. It outlives the scene's runs.
 ///
 /// While [KeptRuns] has a run of the scene, that run says where the scene was left. Otherwise
-/// [#replay], [#exit] and [#written] do, and only [#keepStepsOf] sets them, all at once.
+/// [#replay], [#exit] and [#written] do, and only [#keepStepsOf] moves them, all at once.
 final class Slot {
   private final boolean beganWithSteps;
   private Replay replay;
@@ -118,6 +118,12 @@ final class Slot {
             .orElse(null);
     written = steps.isPresent() ? WrittenRun.of(run) : null;
     return steps.isPresent();
+  }
+
+  /// Replaces what this slot keeps by the same with other names.
+  void rename(Replay renamed, @Nullable WrittenRun text) {
+    replay = renamed;
+    written = text;
   }
 
   /// Whether a story has planned this scene.

@@ -22,7 +22,7 @@ final class LectureParser {
   private static final String GAP = "[\\h\\p{Cf}]*+";
 
   /// The start of words, or else of a comment.
-  private static final Pattern KEYWORD =
+  static final Pattern KEYWORD =
       Pattern.compile("(?i)#|(?<![^;；])" + GAP + "(" + Keyword.ANY + ")" + GAP + "[:：]");
 
   /// The longest explanation of a choice.

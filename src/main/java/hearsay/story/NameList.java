@@ -25,7 +25,7 @@ public final class NameList {
 
   private NameList() {}
 
-  /// Reads names that are separated by spaces or commas.
+  /// Reads names that are separated by spaces or commas. A node without a name has its own ID.
   public static ProcessNames parse(String text) throws StoryException {
     var names = List.of(text.strip().split("[\\h,]+", -1));
     if (names.contains("") || names.size() > Story.MAX_NODES) {
@@ -33,8 +33,11 @@ public final class NameList {
           ErrorKind.SYNTAX, "story.names", Story.MAX_NODES, Story.MAX_NAME_CHARS);
     }
     var used = new HashSet<String>();
-    for (var name : names) {
-      check(name);
+    for (int i = 0; i < names.size(); i++) {
+      var name = names.get(i);
+      if (!name.equals("n" + (i + 1))) {
+        check(name);
+      }
       if (!used.add(ShortNotation.lowerCase(name))) {
         throw StoryException.of(ErrorKind.SYNTAX, "story.names.twice", name);
       }

@@ -25,7 +25,7 @@ record SideLabels(String command, List<String> names) {
       Pattern.compile("\\h*+(" + ProcessNames.WORD + ")[\\h=-]++[^\\h=:-]");
 
   /// The letters that stand for nodes in steps, and for sides without a name.
-  private static final Pattern LETTER = Pattern.compile("(?i)[a-l]");
+  static final Pattern LETTER = Pattern.compile("(?i)[a-l]");
 
   /// Takes the names out of a `split`. Any other command stays as it is.
   static SideLabels read(String command, ProcessNames nodes) throws StoryException {
@@ -92,7 +92,7 @@ record SideLabels(String command, List<String> names) {
     }
   }
 
-  private static boolean isTaken(String word, ProcessNames nodes) {
+  static boolean isTaken(String word, ProcessNames nodes) {
     return NameList.isId(word) || nodes.node(word).isPresent();
   }
 }

@@ -87,6 +87,11 @@ public sealed interface JournalEvent {
       names = names == null || names.isEmpty() ? null : List.copyOf(names);
     }
 
+    public ClusterStarted withNames(List<String> other) {
+      return new ClusterStarted(
+          rule, topology, hopNanos, seed, isLogged, bug, customGossip, ruleName, other);
+    }
+
     public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
       this(rule, topology, hopNanos, seed, isLogged, null, null);
     }
@@ -181,6 +186,17 @@ public sealed interface JournalEvent {
   record SidesNamed(Map<String, String> names) implements ClusterEvent {
     public SidesNamed {
       names = Collections.unmodifiableMap(new TreeMap<>(names));
+    }
+
+    public static SidesNamed of(Step.Split split) {
+      var names = new TreeMap<String, String>();
+      for (int i = 0; i < split.groups().size(); i++) {
+        for (var node : split.groups().get(i)) {
+          names.put(node, split.name(i));
+        }
+      }
+      names.values().removeIf(String::isEmpty);
+      return new SidesNamed(names);
     }
   }
 

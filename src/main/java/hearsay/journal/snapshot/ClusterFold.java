@@ -16,6 +16,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.Requests;
+import hearsay.journal.event.Step;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -161,7 +162,7 @@ final class ClusterFold {
           gossip = gossip == null ? new GossipFold(GossipRounds.NONE) : gossip;
       case JournalEvent.AmnesiaChanged event -> environment.amnesiaChanged(event.isOn());
       case JournalEvent.DeliveryChanged event -> deliveryChanged(event.isManual());
-      case JournalEvent.Stepped event -> reachability = reachability.after(event.step());
+      case JournalEvent.Stepped event -> stepped(event.step());
       case JournalEvent.Moved _, JournalEvent.EventNamed _ -> {}
       case JournalEvent.SidesNamed event -> environment.sidesNamed(event, nodes.nodes().keySet());
       case JournalEvent.DiscoveryStarted event -> environment.discoveryStarted(event);
@@ -172,6 +173,14 @@ final class ClusterFold {
       case JournalEvent.OperationsInDoubt event -> operationsInDoubt(event);
       case JournalEvent.Warned event -> nodes.setActivity(event.node(), event.text(), atNanos);
       case JournalEvent.RuleFailed event -> environment.ruleFailed(event);
+    }
+  }
+
+  /// A split that has got its names from a rename has no [JournalEvent.SidesNamed] before it.
+  private void stepped(Step step) {
+    reachability = reachability.after(step);
+    if (step instanceof Step.Split split && split.names() != null) {
+      environment.sidesNamed(JournalEvent.SidesNamed.of(split), nodes.nodes().keySet());
     }
   }
 

@@ -123,6 +123,25 @@ public record ClusterSnapshot(
     return environment.processNames();
   }
 
+  public ClusterSnapshot withNames(List<String> names) {
+    return new ClusterSnapshot(
+        position,
+        atNanos,
+        rule,
+        topology,
+        hopNanos,
+        clockRate,
+        isPaused,
+        nodes,
+        links,
+        flights,
+        environment.withNames(names),
+        operations,
+        reachability,
+        trackedRequests,
+        trackedRounds);
+  }
+
   /// Returns a node's display name. An external node is shown by its address if it has not reported
   /// a name, or if a local node has the same name. Unknown names are returned unchanged.
   public String displayName(String node) {

@@ -70,6 +70,21 @@ public record Environment(
         : departed.stream().filter(node -> node.address().equals(address)).toList();
   }
 
+  Environment withNames(List<String> other) {
+    return new Environment(
+        isLogged,
+        isAmnesiac,
+        discovery,
+        initialBug,
+        customGossip,
+        departed,
+        ruleName,
+        ruleFaults,
+        manualSince,
+        other.isEmpty() ? null : List.copyOf(other),
+        sideNames);
+  }
+
   ProcessNames processNames() {
     return names == null ? ProcessNames.NONE : new ProcessNames(names);
   }

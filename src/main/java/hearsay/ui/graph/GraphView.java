@@ -94,6 +94,7 @@ public final class GraphView extends Region {
   private final ViewportPane viewportPane;
   private final BroadcastTreeDisplay treeDisplay;
   private final LinkLayer links;
+  private final RenameLayer renames;
 
   /// Null unless the *Inside* stage is shown.
   private @Nullable BandLayer band;
@@ -159,7 +160,8 @@ public final class GraphView extends Region {
             nodes.answers,
             new GraphHitTester(),
             viewportGestures);
-    getChildren().add(linkGestures.shield());
+    renames = new RenameLayer(model.renames(), appearance.presenting(), this, nodes.cards);
+    getChildren().addAll(renames, linkGestures.shield());
     pointer =
         new PointerActivity(
             this, List.of(bandHost, viewportPane), model::frameNanos, linkGestures::keyPressed);
@@ -383,7 +385,8 @@ public final class GraphView extends Region {
             viewportPane,
             waiting.controls(),
             gestures,
-            nodes.popover)) {
+            nodes.popover,
+            renames)) {
       pane.resizeRelocate(0, 0, getWidth(), getHeight());
     }
     relayout();
@@ -531,6 +534,7 @@ public final class GraphView extends Region {
     if (updateSides() || (band != null && !now.snapshot().awaitingPeers().isEmpty())) {
       paintLinks();
     }
+    renames.show(plan, links.sides());
     notes.showHighlights(highlights);
     showLegend();
   }

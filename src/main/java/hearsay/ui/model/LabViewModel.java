@@ -136,6 +136,7 @@ public final class LabViewModel implements AutoCloseable {
   private final DeliveryMode delivery;
   private final StoryPlayer storyPlayer;
   private final StoryEditor editor;
+  private final Renames renames;
   private final Picks picks;
   private final Steps steps;
   private final RuleFiles rules;
@@ -245,6 +246,7 @@ public final class LabViewModel implements AutoCloseable {
     workAlerts = new WorkAlerts(progressFiles, modes, notices);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
+    renames = new Renames(run, presentation, snapshot::get);
     storyPlayer.setOnOpened(
         new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
@@ -393,6 +395,10 @@ public final class LabViewModel implements AutoCloseable {
         || lessons.practice().isLoading()
         || lessons.study().scenes().isPausing()
         || arrivals.isHolding();
+  }
+
+  public Renames renames() {
+    return renames;
   }
 
   public Appearance appearance() {

@@ -80,11 +80,34 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     }
   }
 
+  /// The bounds of the name in a heading, with a margin.
+  static Box nameBounds(SidesPicture.Labelled labelled) {
+    var frame = labelled.island().frame();
+    var em = labelled.island().em();
+    var width =
+        Math.min(TextWidth.of(labelled.heading().name(), NAME_EMS * em), 0.7 * frame.width());
+    return new Box(frame.x() + padding(frame, em), frame.y() + 0.65 * em, width, 1.45 * em)
+        .grown(0.25 * em);
+  }
+
+  /// The area of the letter at a card's corner, or of the name above the card.
+  static Box nameBounds(SidesPicture.Tinted tinted) {
+    var card = tinted.card();
+    var height = Math.min(Island.NAME_TAB, card.height() / 2);
+    return tinted.name().isEmpty()
+        ? Box.around(new Point(card.x() - height / 4, card.y() - height / 4), height, height)
+        : new Box(card.x(), card.y() - height, card.width(), height);
+  }
+
+  private static double padding(Box frame, double em) {
+    return Math.min(PADDING_EMS * em, frame.width() / 16);
+  }
+
   private void paint(Surface surface, Island island, SideHeading heading) {
     var frame = island.frame();
     var em = island.em();
 
-    var padding = Math.min(PADDING_EMS * em, frame.width() / 16);
+    var padding = padding(frame, em);
     var left = frame.x() + padding;
     var width = frame.width() - 2 * padding;
     var value = heading.value();

@@ -120,6 +120,16 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
     return Box.around(center, size, size);
   }
 
+  /// The bounds of each name or letter of a side, with the side's index.
+  public List<Map.Entry<Integer, Box>> labels() {
+    return Stream.concat(
+            islands.stream()
+                .filter(it -> !it.heading().name().isEmpty())
+                .map(it -> Map.entry(it.island().side(), SidesPainter.nameBounds(it))),
+            cards.stream().map(it -> Map.entry(it.side(), SidesPainter.nameBounds(it))))
+        .toList();
+  }
+
   /// The areas that labels of messages must not cover.
   public List<Box> taken() {
     var taken = new ArrayList<Box>();

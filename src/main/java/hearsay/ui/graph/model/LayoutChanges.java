@@ -16,6 +16,7 @@ public final class LayoutChanges {
     return !one.topology().equals(other.topology())
         || one.rule() != other.rule()
         || !one.names().equals(other.names())
+        || !Objects.equals(one.environment().sideNames(), other.environment().sideNames())
         || !Objects.equals(one.environment().discovery(), other.environment().discovery())
         || !one.nodes().keySet().equals(other.nodes().keySet())
         || !one.links().keySet().equals(other.links().keySet())

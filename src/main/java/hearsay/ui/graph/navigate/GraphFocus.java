@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 
@@ -44,6 +45,9 @@ public final class GraphFocus {
   }
 
   private void onKeyPressed(KeyEvent event) {
+    if (event.getTarget() instanceof TextInputControl) {
+      return;
+    }
     switch (event.getCode()) {
       case LEFT -> move(event, -1, 0);
       case RIGHT -> move(event, 1, 0);

@@ -4,6 +4,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.layout.Camera;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
+import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
@@ -76,7 +77,9 @@ public final class ViewportGestures {
   }
 
   private void panByKey(KeyEvent event) {
-    if (event.isShiftDown() && event.getCode().isArrowKey()) {
+    if (event.isShiftDown()
+        && event.getCode().isArrowKey()
+        && !(event.getTarget() instanceof TextInputControl)) {
       var step = KEY_PAN * Math.min(camera.area().width(), camera.area().height());
       switch (event.getCode()) {
         case LEFT, KP_LEFT -> camera.pan(step, 0);

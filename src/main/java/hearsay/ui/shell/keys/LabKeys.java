@@ -3,6 +3,7 @@ package hearsay.ui.shell.keys;
 import hearsay.engine.crdt.Operation;
 import hearsay.teach.lesson.Page.Form;
 import hearsay.ui.graph.GraphView;
+import hearsay.ui.graph.RenameLayer;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
@@ -221,6 +222,7 @@ public final class LabKeys {
     event.consume();
     if (!held.press(event, code) && !panels.unblank()) {
       closeMenus();
+      RenameLayer.cancel(scene.getFocusOwner());
       OpenMenus.leaveBar(scene);
       CommandPalette.closeIfOpen(scene);
       panels.helpShownProperty().set(false);
@@ -246,6 +248,8 @@ public final class LabKeys {
       return true;
     } else if (CommandPalette.isOpen(scene)) {
       return code.isArrowKey() && !isAtKeyboard;
+    } else if (RenameLayer.isUntouched(scene.getFocusOwner())) {
+      return code.isArrowKey();
     } else if (isEditingText(scene)) {
       // A lesson focuses these fields by itself, and a remote cannot leave them.
       return scene.getFocusOwner() instanceof TextInputControl field

@@ -14,6 +14,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.Renames;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.KeyCommand;
@@ -57,6 +58,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
                 .enabledIf(allows(Control.CRASH)),
             perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
                 .enabledIf(allows(Control.CRASH)),
+            renames(),
             SEPARATOR,
             ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
             ActionGroup.dynamic("name.consistency", this::consistencyLevels)
@@ -182,6 +184,19 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return lab.timeline().isLive()
         ? can(Capability.TIME)
         : lab.snapshotProperty().get().hopNanos() > 0;
+  }
+
+  private ActionGroup renames() {
+    var renames = lab.renames();
+    return ActionGroup.dynamic(
+            "",
+            () ->
+                renames.targets().stream()
+                    .map(it -> Action.named(renames.title(it), () -> renames.begin(it)))
+                    .toList())
+        .withText(Renames::menuText)
+        .enabledIf(
+            () -> renames.isAvailable() && lab.appearance().stageProperty().get().hasGraph());
   }
 
   boolean canChooseRule() {

@@ -1,0 +1,153 @@
+package hearsay.ui.model;
+
+import hearsay.base.text.Texts;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Group;
+import hearsay.journal.text.SideNames;
+import hearsay.run.Renamer;
+import hearsay.run.RunController;
+import hearsay.story.Renaming;
+import hearsay.story.StoryException;
+import hearsay.ui.model.presentation.ShownPresentation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javafx.beans.property.ReadOnlyObjectProperty;
+import javafx.beans.property.ReadOnlyObjectWrapper;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import org.jspecify.annotations.Nullable;
+
+/// The view model of the field in which a node or a side is renamed. Application thread only.
+public final class Renames {
+  private static final Texts TEXTS = Texts.of(Renames.class, "rename");
+
+  /// A node, or the side of the partition that holds it.
+  public record Target(String node, boolean isSide) {
+    public static Target ofNode(String node) {
+      return new Target(node, /* isSide= */ false);
+    }
+  }
+
+  private final RunController run;
+  private final Renamer renamer;
+  private final ShownPresentation presentation;
+  private final Supplier<ClusterSnapshot> shown;
+  private final ReadOnlyObjectWrapper<@Nullable Target> target = new ReadOnlyObjectWrapper<>();
+  private final ReadOnlyStringWrapper refusal = new ReadOnlyStringWrapper("");
+
+  Renames(RunController run, ShownPresentation presentation, Supplier<ClusterSnapshot> shown) {
+    this.run = run;
+    this.presentation = presentation;
+    this.shown = shown;
+    renamer = new Renamer(run.script());
+  }
+
+  public static String menuText() {
+    return TEXTS.get("menu");
+  }
+
+  /// What is being renamed; null while the field is closed.
+  public ReadOnlyObjectProperty<@Nullable Target> targetProperty() {
+    return target.getReadOnlyProperty();
+  }
+
+  /// Why the typed name is not possible; empty if it has not been refused.
+  public ReadOnlyStringProperty refusalProperty() {
+    return refusal.getReadOnlyProperty();
+  }
+
+  /// Whether anything can be renamed, which lessons, practice problems and recordings forbid.
+  public boolean isAvailable() {
+    return presentation.get().canEditStory()
+        && renamer.isAvailable()
+        && run.abilities().isBuiltIn()
+        && !shown.get().isTraced();
+  }
+
+  public boolean canRename(Target wanted) {
+    return isAvailable()
+        && (wanted.isSide()
+            ? side(wanted).isPresent()
+            : Renaming.canName(wanted.node()) && shown.get().node(wanted.node()).isPresent());
+  }
+
+  /// Lists the sides and the nodes that can be renamed.
+  public List<Target> targets() {
+    return Stream.concat(
+            shown.get().groups().stream().flatMap(it -> ofSide(it.index()).stream()),
+            NodeNames.sorted(shown.get().nodes().keySet()).stream().map(Target::ofNode))
+        .filter(this::canRename)
+        .toList();
+  }
+
+  /// Returns the side with a [Group#index].
+  public Optional<Target> ofSide(int index) {
+    return shown.get().groups().stream()
+        .filter(it -> it.index() == index)
+        .map(it -> new Target(NodeNames.sorted(it.members()).getFirst(), /* isSide= */ true))
+        .findFirst();
+  }
+
+  private Optional<Group> side(Target wanted) {
+    var sides = shown.get().groups();
+    return sides.stream()
+        .filter(it -> wanted.isSide() && sides.size() > 1 && it.members().contains(wanted.node()))
+        .findFirst();
+  }
+
+  /// Returns what the window calls a target, such as "n1" or "Side A".
+  public String title(Target wanted) {
+    var now = shown.get();
+    return side(wanted)
+        .map(it -> SideNames.title(now, it))
+        .orElseGet(() -> now.names().name(wanted.node()));
+  }
+
+  /// Returns the text with which the field opens. It is empty for a side that has only a letter.
+  public String name(Target wanted) {
+    return wanted.isSide() ? Renamer.sideName(shown.get(), wanted.node()) : title(wanted);
+  }
+
+  /// Opens the field, if the target can be renamed.
+  public void begin(Target wanted) {
+    cancel();
+    if (canRename(wanted)) {
+      target.set(wanted);
+    }
+  }
+
+  public void cancel() {
+    target.set(null);
+    refusal.set("");
+  }
+
+  /// Renames the target and closes the field, or else sets the refusal.
+  public void commit(String typed) {
+    var renamed = target.get();
+    if (renamed == null || typed.equals(name(renamed))) {
+      cancel();
+    } else {
+      run.submit(() -> rename(renamed, typed));
+    }
+  }
+
+  private void rename(Target renamed, String typed) {
+    var reason = "";
+    try {
+      if (isAvailable() && renamed.isSide()) {
+        renamer.renameSide(renamed.node(), typed);
+      } else if (isAvailable()) {
+        renamer.renameNode(renamed.node(), typed);
+      }
+    } catch (StoryException refused) {
+      reason = String.valueOf(refused.getMessage());
+    }
+    if (renamed.equals(target.get())) { // the user may have gone on to another name
+      refusal.set(reason);
+      target.set(reason.isEmpty() ? null : renamed);
+    }
+  }
+}
