@@ -63,7 +63,7 @@ public final class RenameLayer extends Pane {
     // Filters, because cards consume their mouse events.
     graph.addEventFilter(MouseEvent.MOUSE_ENTERED_TARGET, this::entered);
     graph.addEventFilter(MouseEvent.MOUSE_PRESSED, this::pressed);
-    graph.addEventFilter(MouseEvent.MOUSE_CLICKED, this::clicked);
+    graph.addEventFilter(MouseEvent.MOUSE_RELEASED, this::released);
     renames.targetProperty().subscribe((_, target) -> open(target));
   }
 
@@ -145,11 +145,12 @@ public final class RenameLayer extends Pane {
     }
   }
 
-  private void clicked(MouseEvent event) {
+  private void released(MouseEvent event) {
     if (MouseClicks.isPrimary(event)
         && event.isStillSincePress()
         && (event.getClickCount() > 1 || !presenting.get())) {
-      target(event).ifPresent(renames::begin);
+      // Later, because a click on a card first gives the focus to that card.
+      target(event).ifPresent(it -> Platform.runLater(() -> renames.begin(it)));
     }
   }
 
@@ -167,10 +168,10 @@ public final class RenameLayer extends Pane {
     if (opened != null) {
       getChildren().addAll(opened.refusal, opened);
       opened.place();
-      opened.requestFocus();
-      opened.selectAll();
       // A menu or the command palette gives the focus to the graph as it closes.
       Platform.runLater(opened::requestFocus);
+      opened.requestFocus();
+      opened.selectAll();
     }
   }
 

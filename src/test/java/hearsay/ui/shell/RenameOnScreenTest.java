@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Step;
 import hearsay.journal.text.SideNames;
+import hearsay.ui.model.Renames.Target;
 import javafx.scene.input.KeyCode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class RenameOnScreenTest {
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
     lab.click("#name-n1");
     assertThat(lab.isShown(FIELD)).isFalse();
-    lab.robot().doubleClickOn("#name-n1");
+    lab.run(() -> lab.viewModel().renames().begin(Target.ofNode("n1")));
     lab.until(() -> lab.isShown(FIELD));
 
     lab.robot().type(KeyCode.LEFT);

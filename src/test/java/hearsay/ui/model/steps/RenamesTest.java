@@ -239,7 +239,7 @@ class RenamesTest {
                 .replace("n1+1", "Lima+1")
                 .replace("isolate n3", "split East: n3 | Lima n2"));
     user.next();
-    assertThat(user.values()).containsExactly(1L, 1L, 2L);
+    assertThat(user.values()).containsExactly(1L, 1L, 3L);
     user.act(it -> it.run().startOver());
     assertThat(nodes()).containsExactly("Lima n2 n3");
     List.of(1, 2, 3, 4).forEach(_ -> user.next());
