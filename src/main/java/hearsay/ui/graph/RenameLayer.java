@@ -140,7 +140,7 @@ public final class RenameLayer extends Pane {
   }
 
   private void pressed(MouseEvent event) {
-    if (field != null && upFrom(event).noneMatch(field::equals)) {
+    if (field != null && MouseClicks.isPrimary(event) && upFrom(event).noneMatch(field::equals)) {
       field.leave();
     }
   }
