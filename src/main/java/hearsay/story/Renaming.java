@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /// @param names those of all nodes afterwards
 /// @param steps replaces some of a scene's steps by splits that have the same effect on the links
 public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
-  private static final Texts TEXTS = Texts.of(Renaming.class, "rename");
+  private static final Texts RENAME = Texts.of(Renaming.class, "rename");
   private static final Pattern COMMAND = Pattern.compile("[^;；]+");
 
   /// A word that is not the name of an event, as in `P=a`, or of a side, as in `A: n1`.
@@ -56,7 +56,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     }
     var next = names.isEmpty() ? ProcessNames.NONE : NameList.parse(String.join(" ", names));
     if (sides.stream().anyMatch(it -> next.node(it).isPresent())) {
-      throw new StoryException(TEXTS.get("side.has", name));
+      throw new StoryException(RENAME.get("side.has", name));
     }
     return new Renaming(next, same -> same);
   }
@@ -75,16 +75,16 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     if (SideLabels.isTaken(name, nodes)) {
       throw StoryException.of("side.taken", name);
     } else if (SideLabels.LETTER.matcher(name).matches()) {
-      throw new StoryException(TEXTS.get("side.letter", name));
+      throw new StoryException(RENAME.get("side.letter", name));
     } else if (others.stream().anyMatch(name::equalsIgnoreCase)) {
-      throw new StoryException(TEXTS.get("side.has", name));
+      throw new StoryException(RENAME.get("side.has", name));
     }
     return name;
   }
 
   /// Creates the error for a side that no step of the scene can name.
   public static StoryException unmadeSide() {
-    return new StoryException(TEXTS.get("side.unmade"));
+    return new StoryException(RENAME.get("side.unmade"));
   }
 
   private static String asWord(String typed) {
@@ -147,7 +147,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     } catch (StoryException _) {
       // The old name is also a word of some command, as in `heal all`.
     }
-    throw new StoryException(TEXTS.get("text"));
+    throw new StoryException(RENAME.get("text"));
   }
 
   /// Returns a line of `story`, or of steps that continue it, with the new names of the nodes.
@@ -215,6 +215,6 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
         // This was another command.
       }
     }
-    throw new StoryException(TEXTS.get("text"));
+    throw new StoryException(RENAME.get("text"));
   }
 }

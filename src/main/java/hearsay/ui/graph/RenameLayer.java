@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Lets the user rename a node or a side where its name is drawn. A click on the name opens a
 /// field, or a double click while presenting. JavaFX thread only.
 public final class RenameLayer extends Pane {
-  private static final Texts TEXTS = Texts.of(RenameLayer.class, "rename");
+  private static final Texts RENAME = Texts.of(RenameLayer.class, "rename");
 
   // The least width of the field, and the width of a refusal, in the em of the field.
   private static final double FIELD_EMS = 8;
@@ -131,7 +131,7 @@ public final class RenameLayer extends Pane {
       boolean isOffered = target(event).isPresent();
       name.setCursor(isOffered ? Cursor.TEXT : null);
       tip = tip == null ? Tooltips.create() : tip;
-      tip.setText(TEXTS.get(presenting.get() ? "tip.presenting" : "tip"));
+      tip.setText(RENAME.get(presenting.get() ? "tip.presenting" : "tip"));
       Tooltip.uninstall(name, tip);
       if (isOffered) {
         Tooltip.install(name, tip);
@@ -201,7 +201,7 @@ public final class RenameLayer extends Pane {
       setText(initial);
       setId("rename-field");
       setManaged(false);
-      setAccessibleText(TEXTS.get("field", renames.title(target)));
+      setAccessibleText(RENAME.get("field", renames.title(target)));
       setOnAction(_ -> renames.commit(getText()));
       addEventHandler(KeyEvent.KEY_PRESSED, this::pressed);
       focusedProperty().subscribe((_, _) -> Platform.runLater(this::leaveIfUnfocused));

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The view model of the field in which a node or a side is renamed. Application thread only.
 public final class Renames {
-  private static final Texts TEXTS = Texts.of(Renames.class, "rename");
+  private static final Texts RENAME = Texts.of(Renames.class, "rename");
 
   /// A node, or the side of the partition that holds it.
   public record Target(String node, boolean isSide) {
@@ -46,7 +46,7 @@ public final class Renames {
   }
 
   public static String menuText() {
-    return TEXTS.get("menu");
+    return RENAME.get("menu");
   }
 
   /// What is being renamed; null while the field is closed.
