@@ -16,7 +16,6 @@ import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -315,14 +314,7 @@ public final class StepRunner {
     if (step.names() != null) {
       // A refused step must name nothing.
       step.nodes().forEach(editor::requireNode);
-      var names = new HashMap<String, String>();
-      for (int i = 0; i < step.groups().size(); i++) {
-        for (var node : step.groups().get(i)) {
-          names.put(node, step.name(i));
-        }
-      }
-      names.values().removeIf(String::isEmpty);
-      engine.journal().append(new JournalEvent.SidesNamed(names));
+      engine.journal().append(JournalEvent.SidesNamed.of(step));
     }
     editor.partition(step.groups());
   }

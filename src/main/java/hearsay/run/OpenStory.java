@@ -39,6 +39,10 @@ public final class OpenStory {
     return lecture.text();
   }
 
+  public Lecture lecture() {
+    return lecture;
+  }
+
   /// The scenes of the text, in their order.
   public List<Scene> scenes() {
     return scenes;

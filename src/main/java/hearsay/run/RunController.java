@@ -9,6 +9,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.story.Cue;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
 import hearsay.story.Story;
@@ -406,8 +407,13 @@ public final class RunController implements AutoCloseable {
     return DraftWriter.write(script);
   }
 
+  /// See [RunListener#stage].
+  public Optional<Cue.Show> stage() {
+    return listener.stage();
+  }
+
   private void noteStage() {
-    listener.stage().filter(_ -> script.isLive()).ifPresent(script.live()::noteStage);
+    stage().filter(_ -> script.isLive()).ifPresent(script.live()::noteStage);
   }
 
   /// Replaces the story shown by an edited [#draft], and returns to the same place in it.

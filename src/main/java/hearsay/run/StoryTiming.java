@@ -196,6 +196,10 @@ public final class StoryTiming {
   }
 
   private void play(List<Story.Entry> group, BooleanSupplier isUrgent) throws IOException {
+    if (group.getFirst().command().equals(new Step.SetManual(true))) {
+      // The switch delivers what a pause holds, and would race with the messages that this causes.
+      clusters.stream().filter(GossipWait::awaitHeld).forEach(GossipWait::hurry);
+    }
     if (!(group.getFirst().command() instanceof Step.OnTime)) {
       clusters.forEach(Cluster::finishJoining);
     }

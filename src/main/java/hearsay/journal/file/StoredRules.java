@@ -84,6 +84,8 @@ final class StoredRules {
           SessionHeader.ERASE_VERSION;
       case JournalEvent.Stepped(Step.OnDiscovery _, _) -> SessionHeader.DISCOVERY_VERSION;
       case JournalEvent.SidesNamed _ -> SessionHeader.SIDES_VERSION;
+      case JournalEvent.Stepped(Step.Split split, _) when split.names() != null ->
+          SessionHeader.SIDES_VERSION;
       case JournalEvent.RoundEvent _, JournalEvent.Stepped(Step.SetGossip _, _) ->
           SessionHeader.ROUNDS_VERSION;
       case JournalEvent.EventNamed _, JournalEvent.Stepped(Step.Local _, _) ->

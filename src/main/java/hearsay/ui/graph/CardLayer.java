@@ -76,6 +76,7 @@ final class CardLayer {
             model.discovery().network(),
             model.timeline(),
             model.selection(),
+            model.renames(),
             linkMenu,
             messageMenu);
     popover = new CardPopover(this::createCard, model.selection());

@@ -246,7 +246,7 @@ public final class LabViewModel implements AutoCloseable {
     workAlerts = new WorkAlerts(progressFiles, modes, notices);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
-    renames = new Renames(run, presentation, snapshot::get);
+    renames = new Renames(run, presentation, snapshot::get, editor::renaming);
     storyPlayer.setOnOpened(
         new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);

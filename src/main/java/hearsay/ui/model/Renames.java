@@ -12,6 +12,7 @@ import hearsay.story.StoryException;
 import hearsay.ui.model.presentation.ShownPresentation;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -33,12 +34,19 @@ public final class Renames {
 
   private final RunController run;
   private final Renamer renamer;
+  private final Executor editor;
   private final ShownPresentation presentation;
   private final Supplier<ClusterSnapshot> shown;
   private final ReadOnlyObjectWrapper<@Nullable Target> target = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyStringWrapper refusal = new ReadOnlyStringWrapper("");
 
-  Renames(RunController run, ShownPresentation presentation, Supplier<ClusterSnapshot> shown) {
+  /// @param editor runs a rename, and then follows the story's text
+  Renames(
+      RunController run,
+      ShownPresentation presentation,
+      Supplier<ClusterSnapshot> shown,
+      Executor editor) {
+    this.editor = editor;
     this.run = run;
     this.presentation = presentation;
     this.shown = shown;
@@ -130,7 +138,7 @@ public final class Renames {
     if (renamed == null || typed.equals(name(renamed))) {
       cancel();
     } else {
-      run.submit(() -> rename(renamed, typed));
+      run.submit(() -> editor.execute(() -> rename(renamed, typed)));
     }
   }
 

@@ -14,6 +14,7 @@ import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.LastOperation;
 import hearsay.ui.graph.waiting.MessageMenu;
+import hearsay.ui.model.Renames;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.history.Timeline;
@@ -45,6 +46,7 @@ public final class CardMenu {
   private final ClassNetwork network;
   private final Timeline timeline;
   private final SelectionState selectionState;
+  private final Renames renames;
   private final LinkMenu linkMenu;
   private final MessageMenu messageMenu;
 
@@ -56,6 +58,7 @@ public final class CardMenu {
       ClassNetwork network,
       Timeline timeline,
       SelectionState selectionState,
+      Renames renames,
       LinkMenu linkMenu,
       MessageMenu messageMenu) {
     this.snapshots = snapshots;
@@ -65,6 +68,7 @@ public final class CardMenu {
     this.network = network;
     this.timeline = timeline;
     this.selectionState = selectionState;
+    this.renames = renames;
     this.linkMenu = linkMenu;
     this.messageMenu = messageMenu;
   }
@@ -118,6 +122,10 @@ public final class CardMenu {
         menu.getItems().addAll(externalItems(snapshot, node));
         return menu;
       }
+    }
+    var name = Renames.Target.ofNode(node);
+    if (renames.canRename(name)) {
+      menu.getItems().add(item(Renames.menuText(), () -> renames.begin(name)));
     }
     menu.getItems().add(new SeparatorMenuItem());
     menu.getItems().addAll(cuts(snapshot, node));

@@ -26,7 +26,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   private static final double GAP = 0.2;
 
   /// The most of the width that the names take.
-  private static final double NAME_SHARE = 0.25;
+  private static final double NAME_SHARE = 0.3;
 
   private record Placed(Cell cell, Box box) {}
 

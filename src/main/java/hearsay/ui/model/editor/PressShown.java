@@ -12,9 +12,9 @@ import java.util.stream.Collectors;
 final class PressShown {
   private PressShown() {}
 
-  /// Whether the step before a place has set messages going by themselves that change a node. The
-  /// journal has each of them as delivered or as still to come, so it does not matter how long the
-  /// user has waited.
+  /// Whether a question at a place should hold the messages of the step before it: if they still
+  /// move or, however long the user has waited, if they are all that the step does to the values,
+  /// as after a restart or a heal. An update that has spread stays as the user sees it.
   static boolean hasGossip(Run.Place place) {
     var journal = place.run().journal();
     var steps = place.run().steps();
@@ -27,10 +27,11 @@ final class PressShown {
     var last = journal.snapshotAt(end);
     return !last.waitsForUser()
         && (!Settling.isSettled(last)
-            || journal.read(begin, Math.toIntExact(end - begin)).stream()
-                .anyMatch(entry ->
-                    entry.event() instanceof JournalEvent.FrameDelivered it
-                        && !it.after().equals(it.before())));
+            || (steps.get(taken - 1).step().updates().isEmpty()
+                && journal.read(begin, Math.toIntExact(end - begin)).stream()
+                    .anyMatch(entry ->
+                        entry.event() instanceof JournalEvent.FrameDelivered it
+                            && !it.after().equals(it.before()))));
   }
 
   /// Finds the press in a text whose typing has not been applied. Returns the press shown or, if

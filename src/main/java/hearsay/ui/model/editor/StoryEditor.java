@@ -301,6 +301,18 @@ public final class StoryEditor {
         () -> whyApart.forEach(why -> captions.showText(TEXTS.phrase("apart", why))));
   }
 
+  /// Runs a rename, which makes the story's text an unsaved edit. It belongs in a press.
+  public void renaming(Runnable rename) {
+    var document = shownDocument();
+    var story = run.script().story();
+    var before = story.text();
+    rename.run();
+    followed = List.of();
+    if (!story.text().equals(before)) {
+      document.setEdited(story.lecture(), /* hasText= */ true);
+    }
+  }
+
   private void revert() {
     type(original);
     followed = List.of();
@@ -504,6 +516,7 @@ public final class StoryEditor {
             List.copyOf(place.run().steps()),
             place.run().journal().latest().waiting().size(),
             place.run().journal().latest().isPaused(),
+            run.stage(),
             place.taken(),
             script.outline().pressIndex());
     if (isAvailable() && document().equals(shownDocument()) && !state.equals(followed)) {

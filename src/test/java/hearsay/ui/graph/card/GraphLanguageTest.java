@@ -103,6 +103,7 @@ class GraphLanguageTest {
             model.discovery().network(),
             model.timeline(),
             model.selection(),
+            model.renames(),
             linkMenu,
             new MessageMenu(model.snapshotProperty(), model.links().messages(), model.selection()));
     assertThat(onFx(() -> texts(menu.of("n1").getItems()).toList()))

@@ -164,30 +164,43 @@ class AddedWordsTest {
       delimiter = '|',
       textBlock =
           """
-          an update        | n1+1/crash n2/                   | 1 | pause/n1+1/Q/play/crash n2/
-          earlier words    | say: a/n1+1/say: b/say: c/       | 3 | say: a/pause/n1+1/say: b/Q/play/say: c/
+          a restart        | n1+1/crash n3/R/crash n2/        | 3 | n1+1/crash n3/pause/R/Q/play/crash n2/
+          earlier words    | crash n3/n1+1/R/say: b/say: c/   | 4 | crash n3/n1+1/pause/R/say: b/Q/play/say: c/
           a heal           | isolate n1/n1+1/heal all/        | 3 | isolate n1/n1+1/pause/heal all/Q/play/
-          hasty steps      | n1+1/meanwhile n2+1/             | 1 | pause/n1+1/meanwhile n2+1/Q/play/
-          a shared line    | n1+1 n1+2 n1+3/                  | 2 | n1+1/pause/n1+2/Q/play/n1+3/
-          a caption        | caption: c/n1+1/                 | 1 | pause/caption: c/n1+1/Q/play/
-          after a play     | pause/n1+1/play/n2+1/            | 2 | pause/n1+1/play/pause/n2+1/Q/play/
+          hasty steps      | crash n3/n1+1/meanwhile R/       | 2 | crash n3/pause/n1+1/meanwhile R/Q/play/
+          a shared line    | crash n3; n1+1; R; n1+3/         | 3 | crash n3; n1+1/pause/R/Q/play/n1+3/
+          a caption        | crash n3/n1+1/caption: c/R/      | 3 | crash n3/n1+1/pause/caption: c/R/Q/play/
+          after a play     | crash n3/pause/n1+1/play/R/      | 3 | crash n3/pause/n1+1/play/pause/R/Q/play/
+          a spread update  | n1+1/crash n2/                   | 1 | n1+1/Q/crash n2/
           no step          | n1+1/                            | 0 | Q/n1+1/
           a quiet step     | n1+1/crash n2/                   | 2 | n1+1/crash n2/Q/
           a lone update    | isolate n1/n1+1/                 | 2 | isolate n1/n1+1/Q/
           manual mode      | manual on/n1+1>m1/m1>n2/         | 3 | manual on/n1+1>m1/m1>n2/Q/
           a pause          | pause/n1+1/play/                 | 1 | pause/n1+1/Q/play/
-          steps that wait  | caption: c/n1+1 n2+1/            | 1 | caption: c/n1+1 n2+1/Q/
-          an answer        | n1+1/ask: a/say: b/              | 3 | n1+1/ask: a/say: b/Q/
+          steps that wait  | crash n3/caption: c/n1+1; R/     | 2 | crash n3/caption: c/n1+1; R/Q/
+          an answer        | crash n3/n1+1/R/ask: a/say: b/   | 5 | crash n3/n1+1/R/ask: a/say: b/Q/
           a held question  | pause/n1+1/ask: a/play/          | 2 | pause/n1+1/ask: a/play/Q/
           """)
   void questionHoldsTheMessagesOfItsStep(String kind, String story, int presses, String expected) {
-    editAfter(SETUP + "manual off/" + story, presses);
+    editAfter(SETUP + "manual off/" + story.replace("R", "restart n3"), presses);
 
     user.addQuestion("q", "a", "b", "c");
 
     assertThat(text().replaceFirst("ask: q/(\\w+: ./){3}", "Q/"))
         .as(kind)
-        .isEqualTo(SETUP + "manual off/" + expected);
+        .isEqualTo(SETUP + "manual off/" + expected.replace("R", "restart n3"));
+  }
+
+  @Test
+  void questionHoldsAnUpdateThatIsStillOnItsWay() {
+    editAfter(SETUP + "manual off/faults everywhere latency 50 s/n1+1/", 1);
+    user.model.steps().next();
+    user.lab.until(() -> user.lab.value("n1") == 1);
+
+    user.editor.addQuestion(_ -> {});
+    user.lab.pulse();
+
+    assertThat(text()).containsSubsequence("pause/n1+1/ask: ", "play/");
   }
 
   @Test

@@ -51,7 +51,7 @@ class InsertedClicksTest {
       textBlock =
           """
           at the start     | board: b/say: s/n1+1/                | 0 | board: b/n2+1/say: s/n1+1/
-          between words    | say: s/say: t/                       | 1 | say: s/n2+1/say: t/
+          between words    | say: s/say: t/                       | 1 | say: s/show graph/n2+1/say: t/
           comments         | n1+1 # one/note: n//# two/n1+2/      | 1 | n1+1 # one/note: n/n2+1//# two/n1+2/
           next board       | n1+1/board: b/show both/say: s/      | 1 | n1+1/n2+1/board: b/show both/say: s/
           next caption     | n1+1/caption: c/note: n/n1+2 n1+3/   | 1 | n1+1/n2+1/caption: c/note: n/n1+2 n1+3/
@@ -199,7 +199,7 @@ class InsertedClicksTest {
     user.act(user.model.steps()::back);
     user.act(user.model.steps()::back);
 
-    assertThat(text()).isEqualTo(SETUP + "say: s/say: t/n2+1/");
+    assertThat(text()).isEqualTo(SETUP + "say: s/say: t/show graph/n2+1/");
   }
 
   @Test

@@ -22,7 +22,7 @@ final class RandomEdits {
           title: Likes
           # The first scene
           scene: One
-          nodes 3; manual off
+          nodes 3; log on; manual off
           board: a + b
           say: First n1 counts, and
           n1+1 n2+2; cut n1-n3 # two likes
@@ -35,7 +35,7 @@ final class RandomEdits {
           say: They agree.
 
           scene: Two
-          nodes 4; manual off; split n1 | n2 n3 n4; n1+1; say: Apart.
+          nodes 4; log on; manual off; split n1 | n2 n3 n4; n1+1; say: Apart.
           heal all
           ask: And now?
           right: 1
@@ -171,6 +171,7 @@ final class RandomEdits {
       clicks.put("crash " + node, () -> model.nodes().crash(node));
     } else {
       clicks.put("restart " + node, () -> model.nodes().restart(node));
+      clicks.put("erase " + node, () -> model.nodes().erase(node));
     }
     if (nodes.size() < MAX_NODES) {
       clicks.put("join", model.choice().shape()::addOne);

@@ -131,7 +131,7 @@ class StoryEditorTest {
 
     assertThat(user.text())
         .contains("n3+1\n\nscene: Three\nrule pn\n")
-        .containsPattern("nodes 3\nn2\\+1");
+        .containsPattern("nodes 3\nshow graph\nn2\\+1");
   }
 
   @Test

@@ -78,7 +78,8 @@ class StoryFilesTest {
 
     assertThat(user.question()).isEmpty();
     assertThat(file())
-        .hasContent("scene: A\nnodes 2; manual off\nsay: Hello\nn2+1\nscene: C\nn1+5\n");
+        .hasContent(
+            "scene: A\nnodes 2; manual off\nsay: Hello\nshow graph\nn2+1\nscene: C\nn1+5\n");
   }
 
   @Test
@@ -114,6 +115,7 @@ class StoryFilesTest {
             rule versioned
             nodes 4
             manual off
+            show graph
             n2+1
             """);
   }
