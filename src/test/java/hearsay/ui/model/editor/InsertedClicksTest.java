@@ -102,7 +102,7 @@ class InsertedClicksTest {
 
     user.act(user.editor::apply);
 
-    assertThat(text()).isEqualTo(SETUP + QUESTION + "n2+1/");
+    assertThat(text()).isEqualTo(SETUP + QUESTION + "show graph/n2+1/");
     assertThat(outline().press().orElseThrow().kind()).isEqualTo(Press.Kind.ASK);
   }
 
