@@ -16,6 +16,7 @@ public record Caption(Object content, Action action) {
   private static final Set<String> ROUTINE_KEYS =
       Set.of("story.opened", "scene.rewound", "choice.fresh", "choice.replayed");
 
+  private static final Set<String> CLASS_KEYS = Set.of("choice.varied", "choice.unsuited");
   public static final Caption NONE = of("");
 
   /// The action of a caption's button. Actions are records, so that captions can be compared.
@@ -62,6 +63,11 @@ public record Caption(Object content, Action action) {
   /// Whether it only says that a scene has begun, which a story shows by itself.
   public boolean isRoutine() {
     return content instanceof Phrase phrase && ROUTINE_KEYS.contains(phrase.key());
+  }
+
+  /// Whether it says what a new setup has changed, which the class must see even in a lecture.
+  public boolean concernsClass() {
+    return content instanceof Phrase phrase && CLASS_KEYS.contains(phrase.key());
   }
 
   public boolean hasAction() {

@@ -221,7 +221,7 @@ public final class VerdictController {
             Topic.CAPTION,
             caption().isShown()
                 && notice().filter(viewModel.notices()::isUrgent).isEmpty()
-                && !isLecturing()
+                && (!isLecturing() || caption().concernsClass())
                 && !(caption().isRoutine() && isForClass()),
             Topic.NOTICE,
             notice().isPresent() && !isLecturing(),
