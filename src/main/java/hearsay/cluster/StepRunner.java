@@ -76,8 +76,7 @@ public final class StepRunner {
   ///   ones rely on it
   public static Optional<Detail> perform(Engine engine, Command command) throws IOException {
     switch (command) {
-      case Step.Pause _ -> engine.asCluster().time().pause();
-      case Step.Play _ -> engine.asCluster().time().resume();
+      case Step.OnTime it -> setTime(engine, it);
       case Step step -> {
         return complete(engine, step);
       }
@@ -171,10 +170,7 @@ public final class StepRunner {
       case Step.Crash(var node) -> crash(node);
       case Step.Restart(var node) -> engine.restart(node);
       case Step.Erase(var node) -> engine.erase(node);
-      case Step.Reset(var node) -> {
-        crash(node);
-        engine.restart(node);
-      }
+      case Step.Reset(var node) -> reset(node);
       case Step.CrashDiscovery _ -> engine.asCluster().stopDiscovery();
       case Step.RestartDiscovery _ -> {
         engine.asCluster().admission().startServer(() -> journal(step));
@@ -185,8 +181,7 @@ public final class StepRunner {
       case Step.SetConsistency(var levels) -> engine.setConsistency(levels);
       case Step.Amnesia(boolean isOn) -> engine.asCluster().setAmnesia(isOn);
       case Step.SetGossip(var mode) -> engine.asCluster().setGossip(mode);
-      case Step.Pause _ -> engine.asCluster().time().pause();
-      case Step.Play _ -> engine.asCluster().time().resume();
+      case Step.OnTime it -> setTime(engine, it);
       case Step.SetManual(boolean isOn) when rounds().isOn() -> rounds().setManual(isOn);
       case Step.SetManual(boolean isOn) -> manual().setOn(isOn);
     }
@@ -342,6 +337,18 @@ public final class StepRunner {
       cluster.flushLog(node);
     }
     engine.crash(node);
+  }
+
+  private void reset(String node) throws IOException {
+    crash(node);
+    engine.restart(node);
+  }
+
+  private static void setTime(Engine engine, Step.OnTime step) {
+    switch (step) {
+      case Step.Pause _ -> engine.asCluster().time().pause();
+      case Step.Play _ -> engine.asCluster().time().resume();
+    }
   }
 
   private long clockMillis(@Nullable Long given) {

@@ -66,10 +66,7 @@ public final class EventText {
       case JournalEvent.Forked forked ->
           TEXTS.get("cluster.forked", Long.toString(forked.fromPosition()));
       case JournalEvent.NodeStarted started -> started(started);
-      case JournalEvent.LogRecovered(var node, var records, var dropped) ->
-          dropped.isEmpty()
-              ? TEXTS.get("log.read", node, records)
-              : TEXTS.get("log.read.partly", node, records, StoredText.translate(dropped));
+      case JournalEvent.LogRecovered log -> recovered(log);
       case JournalEvent.LogAppended appended ->
           TEXTS.get("log.written", appended.node(), Long.toString(appended.record()));
       case JournalEvent.NodeCrashed crashed -> TEXTS.get("node.crashed", crashed.node());
@@ -129,6 +126,13 @@ public final class EventText {
           withReason(
               TEXTS.get("rule.failed", node), Detail.literal(ProcessNames.verbatim(reason.text())));
     };
+  }
+
+  private static String recovered(JournalEvent.LogRecovered log) {
+    return log.dropped().isEmpty()
+        ? TEXTS.get("log.read", log.node(), log.records())
+        : TEXTS.get(
+            "log.read.partly", log.node(), log.records(), StoredText.translate(log.dropped()));
   }
 
   private static String sidesNamed(JournalEvent.SidesNamed event) {

@@ -247,19 +247,8 @@ public final class LabViewModel implements AutoCloseable {
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
     renames = new Renames(run, presentation, snapshot::get, editor::renaming);
-    storyPlayer.setOnOpened(
-        new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
-    steps =
-        new Steps(
-            run,
-            modes,
-            presentation,
-            afterLast,
-            lessons,
-            picks,
-            editor::keepingClicks,
-            editor::keepingEdits);
+    steps = new Steps(run, modes, presentation, afterLast, lessons, picks, editor);
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.addStill(_ -> presets.onFrame());
@@ -301,6 +290,8 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void announceChanges() {
+    storyPlayer.setOnOpened(
+        new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
     announceScenes();
     work.setListener(workAlerts);
     notices.setOnAdded(announcer::announce);

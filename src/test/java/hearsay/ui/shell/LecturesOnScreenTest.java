@@ -4,6 +4,7 @@ import static javafx.scene.input.KeyCode.PAGE_DOWN;
 import static javafx.scene.input.KeyCode.PAGE_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Rule;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
 import hearsay.story.StoryException;
@@ -133,6 +134,20 @@ class LecturesOnScreenTest {
       assertThat(hall.bounds(".words-bar").contains(hall.bounds("#storyWords"))).isTrue();
       assertThat(hall.bounds(".words-bar").getMaxY())
           .isLessThanOrEqualTo(hall.bounds("#captionText").getMinY());
+    });
+  }
+
+  @Test
+  void classSeesWhatAnotherRuleHasChanged() {
+    hall.run(() -> {
+      hall.open("scene: Likes\nrule versioned; nodes 2\nn1+1\nsay: One like.");
+      hall.press(PAGE_DOWN);
+
+      hall.model().choice().askFor(Rule.PN);
+      hall.settle();
+
+      assertThat(hall.model().appearance().presenting().get()).isTrue();
+      assertThat(hall.allText()).containsSubsequence("PN-counter", "Versioned counter");
     });
   }
 

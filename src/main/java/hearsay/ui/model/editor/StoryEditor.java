@@ -15,6 +15,7 @@ import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.UnsavedWork;
 import hearsay.ui.model.presentation.ShownPresentation;
+import hearsay.ui.model.steps.Steps;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The view model of *Edit story*. The text follows the run. What the user types stays in it until
 /// it is applied or discarded, even if another story is shown. Application thread only.
-public final class StoryEditor {
+public final class StoryEditor implements Steps.Edits {
   private static final Texts TEXTS = Texts.of(StoryEditor.class);
 
   /// Why the text cannot be applied.
@@ -234,8 +235,8 @@ public final class StoryEditor {
     documents.values().forEach(StoryDocument::giveUp);
   }
 
-  /// Runs *Next*, which would pass over typed lines unless they are applied first. If they are
-  /// wrong, it lists the mistakes and moves in the story as it was. It belongs in a press.
+  /// If the typed lines are wrong, it lists the mistakes and moves in the story as it was.
+  @Override
   public void keepingEdits(Runnable next) {
     if (isOpen) {
       update();
@@ -249,8 +250,7 @@ public final class StoryEditor {
     run.submit(() -> keepingClicks(next));
   }
 
-  /// Runs a move that discards improvised steps. Those that the editor has shown are the user's
-  /// work, and become a part of the story instead. It belongs in a press.
+  @Override
   public void keepingClicks(Runnable move) {
     if (isOpen) {
       update();

@@ -26,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -43,8 +42,7 @@ public final class Steps {
   private final AfterLastStep afterLast;
   private final ModeSwitch modes;
   private final ShownPresentation presentation;
-  private final Consumer<Runnable> keepingClicks;
-  private final Consumer<Runnable> keepingEdits;
+  private final Edits edits;
   private final Lessons lessons;
   private final TopicScenes topic;
   private final Picks picks;
@@ -59,8 +57,16 @@ public final class Steps {
 
   private Runnable onUnanswered = () -> {};
 
-  /// @param keepingClicks runs a move that discards improvised steps, but keeps those of the editor
-  /// @param keepingEdits does the same for *Next*, and first applies what is typed in the editor
+  /// The editor's work, which no move may lose.
+  public interface Edits {
+    /// Runs a move that discards improvised steps. Those that the editor has shown are the user's
+    /// work, and become a part of the story instead. It belongs in a press.
+    void keepingClicks(Runnable move);
+
+    /// Does the same for *Next*, which would pass over typed lines unless they are applied first.
+    void keepingEdits(Runnable next);
+  }
+
   public Steps(
       RunController run,
       ModeSwitch modes,
@@ -68,12 +74,10 @@ public final class Steps {
       AfterLastStep afterLast,
       Lessons lessons,
       Picks picks,
-      Consumer<Runnable> keepingClicks,
-      Consumer<Runnable> keepingEdits) {
+      Edits edits) {
     this.modes = modes;
     this.presentation = presentation;
-    this.keepingClicks = keepingClicks;
-    this.keepingEdits = keepingEdits;
+    this.edits = edits;
     this.run = run;
     timeline = afterLast.timeline();
     gate = afterLast.gate();
@@ -172,7 +176,7 @@ public final class Steps {
 
   private void playNext() {
     leaveMoment();
-    keepingEdits.accept(() -> run.next(() -> afterLast.play(run::showEnd)));
+    edits.keepingEdits(() -> run.next(() -> afterLast.play(run::showEnd)));
   }
 
   /// A student answers each question. A press that was made before the end appeared does nothing.
@@ -242,7 +246,7 @@ public final class Steps {
     gate.press(() -> {
       if (canJump()) {
         leaveMoment();
-        keepingClicks.accept(move);
+        edits.keepingClicks(move);
       }
     });
   }
