@@ -41,11 +41,17 @@ record Navigator(
       } else {
         show(taken == run.planned() && script.hasPlanLeft() ? run.withoutImprovised() : run, taken);
       }
-    } else if (script.previous().isPresent()) {
+    } else if (script.previous().filter(this::mayShow).isPresent()) {
       returnTo(script.previous().get());
     } else {
       listener.get().say(TEXTS.phrase(run.journal().begin() > 0 ? "back.forgotten" : "back.none"));
     }
+  }
+
+  private boolean mayShow(Slot earlier) {
+    return !listener.get().hasAudience()
+        || earlier.story().equals(script.story())
+        || earlier.story().scenes().isEmpty();
   }
 
   /// Returns to the place at which the user changed the setup.

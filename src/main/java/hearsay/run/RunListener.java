@@ -33,6 +33,11 @@ public interface RunListener {
     return Optional.empty();
   }
 
+  /// Whether a class is watching, to which *Back* must not show the answers of an earlier story.
+  default boolean hasAudience() {
+    return false;
+  }
+
   /// The stage on screen, which a story made of the user's steps will show; empty without a window.
   default Optional<Cue.Show> stage() {
     return Optional.empty();

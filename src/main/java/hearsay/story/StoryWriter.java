@@ -266,6 +266,10 @@ public final class StoryWriter {
 
   private Text write(ClusterSnapshot start, long seed, ClusterSnapshot end) {
     var setup = ClusterSettings.of(1).withTopology(Topology.parse(start.topology())).at(start);
+    if (taken.stream().noneMatch(it -> it.step() instanceof Step.Join)) {
+      // A larger cluster may have left names that no node will get.
+      setup = setup.withNames(setup.names().stream().limit(setup.nodes()).toList());
+    }
     hasUnnamed =
         !setup.consistency().isEventual()
             || taken.stream().anyMatch(it -> LookAhead.leavesNamesOpen(it.step(), isManual(it)));

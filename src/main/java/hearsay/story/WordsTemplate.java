@@ -12,24 +12,42 @@ import java.util.OptionalInt;
 /// @param base the text without the new lines. It has more lines than the lecture's own if one had
 ///   to be divided for them.
 public record WordsTemplate(String text, int caret, String base) {
+  private static final String PLAY = new Step.Play().toString();
+
   /// The lines of a whole lecture, of which those from `first` to before `end` are new.
   private record Lines(List<String> all, int first, int end) {
     WordsTemplate template() {
       var base = new ArrayList<>(all);
       base.subList(first, end).clear();
-      return new WordsTemplate(join(all), join(all.subList(0, first + 1)).length() - 1, join(base));
+      int words = all.get(first).equals(PLAY) ? first + 1 : first;
+      return new WordsTemplate(join(all), join(all.subList(0, words + 1)).length() - 1, join(base));
     }
   }
 
-  /// Adds a `say:` line after a press.
+  /// Adds a `say:` line after a press. If that press answers a question with a restart, the node's
+  /// repair waits for the words, so that the class sees what the node restarts with.
   ///
+  /// @param hasGossip see [#question]
   /// @throws StoryException if the press shares a line with the next, which cannot be divided
-  public static WordsTemplate words(Lecture lecture, Lecture.Position after) throws StoryException {
-    return insertAfter(lecture, after, List.of("say: ")).template();
+  public static WordsTemplate words(Lecture lecture, Lecture.Position after, boolean hasGossip)
+      throws StoryException {
+    var scene = lecture.scenes().get(after.scene());
+    var presses = scene.presses().subList(0, after.press() + 1);
+    boolean isAnswer =
+        presses.getLast().kind() == Press.Kind.STEP
+            && scene.steps().get(presses.getLast().taken() - 1).command() instanceof Step.Restart
+            && presses.reversed().stream()
+                .filter(Press::hasWords)
+                .limit(1)
+                .anyMatch(it -> it.kind() == Press.Kind.ASK);
+    var held = hasGossip && isAnswer ? firstStepToHold(scene, after.press()) : OptionalInt.empty();
+    return held.isEmpty()
+        ? insertAfter(lecture, after, List.of("say: ")).template()
+        : holding(lecture, after, held.getAsInt(), List.of(PLAY, "say: "));
   }
 
   /// Adds an `ask:` line with three choices after a press. The right choice changes its place with
-  /// each question that the lecture has.
+  /// each question that the lecture has, and with the number of steps before it.
   ///
   /// @param hasGossip whether the steps before the question set messages going that change a node.
   ///   The question then holds them, unless that could change the story's result.
@@ -38,20 +56,27 @@ public record WordsTemplate(String text, int caret, String base) {
       throws StoryException {
     var lines = new ArrayList<>(List.of("wrong: ", "right: ", "wrong: "));
     var presses = lecture.scenes().stream().flatMap(it -> it.presses().stream());
-    Collections.rotate(lines, (int) presses.filter(it -> it.kind() == Press.Kind.ASK).count());
-    lines.addFirst("ask: ");
     var scene = lecture.scenes().get(after.scene());
+    int questions = (int) presses.filter(it -> it.kind() == Press.Kind.ASK).count();
+    Collections.rotate(lines, questions + scene.presses().get(after.press()).taken());
+    lines.addFirst("ask: ");
     var held = hasGossip ? firstStepToHold(scene, after.press()) : OptionalInt.empty();
     if (held.isEmpty()) {
       return insertAfter(lecture, after, lines).template();
     }
+    lines.add(PLAY);
+    return holding(lecture, after, held.getAsInt(), lines);
+  }
 
-    int steps = held.getAsInt();
+  /// Adds lines after a press, and `pause` after the scene's first `steps` steps.
+  private static WordsTemplate holding(
+      Lecture lecture, Lecture.Position after, int steps, List<String> lines)
+      throws StoryException {
+    var scene = lecture.scenes().get(after.scene());
     long words =
         scene.presses().stream().filter(it -> it.hasWords() && it.taken() <= steps).count();
     var pause = new Insertion(steps, (int) words, List.of(new Step.Pause().toString()), false);
     var paused = insert(lecture, after.scene(), pause);
-    lines.add(new Step.Play().toString());
     var template = insertAfter(Lecture.parse(join(paused.all())), after, lines).template();
     var base = new ArrayList<>(template.base().lines().toList());
     base.remove(paused.first());

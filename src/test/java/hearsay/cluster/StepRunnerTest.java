@@ -78,6 +78,7 @@ class StepRunnerTest {
         arguments(new Step.Leave("n3"), JournalEvent.NodeRemoved.class),
         arguments(
             new Step.SetConsistency(Consistency.MAJORITY), JournalEvent.ConsistencyChanged.class),
+        arguments(new Step.Pause(), JournalEvent.Paused.class),
         arguments(new Step.Amnesia(true), JournalEvent.AmnesiaChanged.class),
         arguments(new Step.SetManual(false), JournalEvent.DeliveryChanged.class));
   }
@@ -89,6 +90,7 @@ class StepRunnerTest {
             new Step.SetGossip(GossipMode.of(GossipStyle.PULL)), JournalEvent.GossipChanged.class),
         arguments(new Step.Operate("n2", ONE), JournalEvent.OperationsApplied.class),
         arguments(new Step.Round("n2"), JournalEvent.RoundStarted.class),
+        arguments(new Step.Play(), JournalEvent.Resumed.class),
         arguments(
             new Step.Intercept(Step.Intercept.Action.DROP, OPEN, null),
             JournalEvent.FrameLost.class));
@@ -155,7 +157,12 @@ class StepRunnerTest {
       throws IOException {
     long before = cluster.journal().end();
 
-    assertThat(StepRunner.perform(cluster, step)).isEmpty();
+    // Only a story journals its pauses, and it does not use `perform`.
+    assertThat(
+            step instanceof Step.OnTime
+                ? StepRunner.start(cluster, step).join()
+                : StepRunner.perform(cluster, step))
+        .isEmpty();
 
     var journalled = steps(cluster);
     assertThat(journalled).extracting(JournalEvent.Stepped::step).containsExactly(step);

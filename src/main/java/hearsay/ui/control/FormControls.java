@@ -50,6 +50,8 @@ public final class FormControls {
   public static TextArea textArea(int maxLength) {
     var area = new TextArea();
     area.setWrapText(true);
+    // If the style sheet set the skin, JavaFX would cache the first style without the text colour.
+    area.setSkin(new Skins.OfTextArea(area));
     // In a filter, because the area lays out a change before it notifies its listeners.
     area.setTextFormatter(
         new TextFormatter<>(change -> {

@@ -212,7 +212,7 @@ public final class LabViewModel implements AutoCloseable {
     hints = new FirstHints(activity.followedHints());
     panes = new PaneChoice(settings, appearance.levelProperty());
     links = new LinkCommands(gate, captions);
-    nodes = new NodeCommands(gate, captions, notices);
+    nodes = new NodeCommands(gate, captions, notices, () -> choice().askForLog(true));
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());
     var prompt = gate.confirmation();

@@ -51,6 +51,11 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
   }
 
   @Override
+  public boolean hasAudience() {
+    return lab.appearance().presenting().get();
+  }
+
+  @Override
   public Optional<Cue.Show> stage() {
     var stage = lab.appearance().stageProperty().get().toCue();
     var labels = stage.hasDiagram() ? lab.panes().diagramLabelsProperty().get() : EventLabels.NONE;

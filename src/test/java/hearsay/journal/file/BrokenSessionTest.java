@@ -179,8 +179,8 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":6",
-            "\"version\":17,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "17", "16"))),
+            "\"version\":18,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "18", "17"))),
         Arguments.of(
             "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(

@@ -90,7 +90,7 @@ class StepRecordingTest {
         "'type':'Lose','loss':1.5,'links':[]",
         "'type':'SetClock','node':'n1','offsetMillis':-9223372036854775808",
         "'type':'Rewire','topology':'torus'",
-        "'type':'Pause'"
+        "'type':'Wait'"
       })
   void impossibleStepIsRefusedWithItsLine(String step) {
     assertRefused(stepped(step));

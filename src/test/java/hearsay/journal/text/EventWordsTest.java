@@ -225,6 +225,7 @@ class EventWordsTest {
             new JournalEvent.LogAppended("n1", 3, N1, FOUR),
             EVENT_TEXT.text("log.written", "n1", "3")),
         arguments(new JournalEvent.NodeCrashed("n1"), EVENT_TEXT.text("node.crashed", "n1")),
+        arguments(new JournalEvent.DiskErased("n1"), EVENT_TEXT.text("node.erased", "n1")),
         arguments(
             new JournalEvent.NodeFailed("n1", Detail.literal("no message")),
             EVENT_TEXT.text("detail", EVENT_TEXT.text("node.failed", "n1"), "no message")),

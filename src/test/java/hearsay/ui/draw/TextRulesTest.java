@@ -38,8 +38,8 @@ class TextRulesTest {
           (new |extends |<)TextArea[ (/]; FormControls
           (fill|stroke)Text\\(; ScrubberPainter
           (new |extends |<)(TextFlow|Hyperlink|TitledPane|(Table|Tree|TreeTable)View)\\b; ''
-          setSkin\\(|createDefaultSkin; LessonPane VoteView
-          javafx\\.scene\\.text\\.(Text\\b|\\*); HeadlineRow ShapedLabel ShapedText SvgScene \
+          setSkin\\(|createDefaultSkin; FormControls LessonPane VoteView
+          javafx\\.scene\\.text\\.(Text\\b|\\*); HeadlineRow LineNumbers ShapedLabel ShapedText SvgScene \
           TextLines TextOutline TimeBar ToolbarFit
           """)
   void onlyTheKnownFilesUseTextOfJavaFx(String regex, String allowed) {

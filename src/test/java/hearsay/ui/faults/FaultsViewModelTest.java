@@ -172,6 +172,7 @@ class FaultsViewModelTest {
 
   @Test
   void aSingleNodeIsNotSaidToBeTwoContinents() {
+    lab.operations().operate("n1", 1);
     lab.choice().shape().setNodes(1);
     pulsed.until(() -> lab.snapshotProperty().get().links().isEmpty() && !lab.isBusy());
 

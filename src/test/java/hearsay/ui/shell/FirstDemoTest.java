@@ -101,7 +101,8 @@ class FirstDemoTest {
 
   private void bringBackAnItem() {
     removeMilkDuringAPartition(Rule.SIBLINGS, Set.of(MILK, EGGS));
-    removeMilkDuringAPartition(Rule.OR_SET, Set.of(EGGS));
+    switchTo(Rule.OR_SET); // plays the same steps again
+    untilCarts(3, Set.of(EGGS));
   }
 
   private void beTheNetwork() {

@@ -141,11 +141,11 @@ class WindowTest {
     lab.click("#fire");
 
     lab.untilSnapshot(now -> Verdict.of(now) instanceof Verdict.AgreeButWrong);
-    lab.until(() -> lab.text("#words").equals(VERDICT.text("wrong", 1, 2)));
+    lab.until(() -> lab.text("#words").equals(VERDICT.text("wrong", 2, 3)));
     var status = lab.viewModel().verdict().verdictProperty();
     lab.until(() -> !status.get().detail().matches(LAB.pattern("merge.overwrite", ANY, ANY, ANY)));
     assertThat(lab.onFx(() -> status.get().detail()))
-        .matches(LAB.pattern("merge.tied", "n2 and n4", 1));
+        .matches(LAB.pattern("merge.tied", "n2 and n4", 2));
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE));
     lab.run(() -> lab.stage().setWidth(LabSettings.MIN_WIDTH));
     lab.until(() -> lab.isInside("#pill") && lab.areApart("#pill", "#rightPane"));

@@ -31,6 +31,11 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
       return !presses.getLast().path("stage").asString().equals("diagram");
     }
 
+    /// Whether words let the messages of a pause go, and so speak of the moment before them too.
+    boolean releases() {
+      return isComment(presses.getFirst()) && presses.getFirst().path("hasSteps").asBoolean();
+    }
+
     boolean isSpokenOf() {
       return presses.stream().anyMatch(it -> isComment(it) || (hasCards() && is(it, "step")));
     }
@@ -48,7 +53,7 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
       var beat = beats.get(index);
       if (index == beats.size() - 1
           || (hasWords
-              ? index > 0 && beat.isSpokenOf()
+              ? index > 0 && (beat.isSpokenOf() || beats.get(index + 1).releases())
               : isNotable(page, scene, beat) || merges(scene, beats.get(index + 1)))) {
         wanted.add(beat.presses.getLast());
       }

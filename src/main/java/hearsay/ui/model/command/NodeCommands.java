@@ -28,8 +28,11 @@ public final class NodeCommands {
   private final CommandGate gate;
   private final Captions captions;
   private final Notices notices;
+  private final Runnable addLogs;
 
-  public NodeCommands(CommandGate gate, Captions captions, Notices notices) {
+  /// @param addLogs plays the steps again with logs
+  public NodeCommands(CommandGate gate, Captions captions, Notices notices, Runnable addLogs) {
+    this.addLogs = addLogs;
     this.gate = gate;
     this.captions = captions;
     this.notices = notices;
@@ -87,14 +90,30 @@ public final class NodeCommands {
                         () -> restart(node))));
   }
 
+  /// Erases a crashed node's log. A cluster without logs first gets them, so that there is a disk
+  /// to lose.
   public void erase(String node) {
-    gate.requiring(Control.CRASH).take(new Step.Erase(node));
+    gate.press(() -> {
+      if (canAddLogs()) {
+        addLogs.run();
+      }
+      gate.requiring(Control.CRASH).take(new Step.Erase(node));
+    });
   }
 
-  /// Whether a node is down and has a log, on either side of a comparison.
+  private boolean canAddLogs() {
+    return !isLocked(Control.EVERYTHING)
+        && gate.snapshots().stream()
+            .allMatch(it -> it.rule().supportsLog() && !it.environment().isLogged());
+  }
+
+  /// Whether a node is down, and has a log on either side of a comparison or can get one.
   public boolean canErase(String node) {
     return gate.snapshots().stream()
-        .anyMatch(side -> side.node(node).filter(side.environment()::isRecoverable).isPresent());
+        .anyMatch(side ->
+            side.node(node)
+                .filter(it -> side.environment().isRecoverable(it) || (it.isDown() && canAddLogs()))
+                .isPresent());
   }
 
   public void remove(String node) {

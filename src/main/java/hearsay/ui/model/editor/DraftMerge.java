@@ -5,6 +5,7 @@ import static hearsay.ui.model.editor.LineAlignment.NONE;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -17,6 +18,9 @@ import java.util.stream.IntStream;
 /// after which they would not be valid.
 public final class DraftMerge {
   private static final Pattern SCENE = Pattern.compile("(?i)\\h*scene\\h*[:：]");
+
+  /// A line that the draft puts after the clicked steps.
+  private static final Pattern TRAILING = Pattern.compile("(keep|show) ");
 
   private final List<String> base;
   private final List<String> typed;
@@ -96,6 +100,16 @@ public final class DraftMerge {
       } else if (kept[line] != NONE) {
         copyUpTo(kept[line]);
         copied++;
+        if (!TRAILING.matcher(base.get(line)).lookingAt()) {
+          // A step that replaces another, as after Back, takes its place among the typed lines.
+          int end =
+              Arrays.stream(partners, line, partners.length)
+                  .filter(it -> it != NONE)
+                  .findFirst()
+                  .orElse(draft.size());
+          merged.addAll(draft.subList(next, end));
+          next = end;
+        }
       }
     }
     insert(base.size(), draft.subList(next, draft.size()));

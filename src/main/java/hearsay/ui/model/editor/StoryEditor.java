@@ -238,6 +238,12 @@ public final class StoryEditor implements Steps.Edits {
   /// If the typed lines are wrong, it lists the mistakes and moves in the story as it was.
   @Override
   public void keepingEdits(Runnable next) {
+    applyInPlace();
+    run.submit(() -> keepingClicks(next));
+  }
+
+  /// Applies what is typed, if that is possible without a question, and stays at the press shown.
+  private void applyInPlace() {
     if (isOpen) {
       update();
     }
@@ -247,7 +253,6 @@ public final class StoryEditor implements Steps.Edits {
             : Optional.<Lecture>empty();
     typed.ifPresent(
         story -> play(story, draft -> story.align(draft.lecture(), draft.position()), () -> {}));
-    run.submit(() -> keepingClicks(next));
   }
 
   @Override
@@ -302,7 +307,19 @@ public final class StoryEditor implements Steps.Edits {
   }
 
   /// Runs a rename, which makes the story's text an unsaved edit. It belongs in a press.
+  ///
+  /// A rename changes the very lines among which typed ones are placed, so those are applied first.
+  /// If they are wrong, it only lists the mistakes.
   public void renaming(Runnable rename) {
+    applyInPlace();
+    run.submit(() -> {
+      if (!(shown.get() && isEdited() && mistake.get() != null)) {
+        renameNow(rename);
+      }
+    });
+  }
+
+  private void renameNow(Runnable rename) {
     var document = shownDocument();
     var story = run.script().story();
     var before = story.text();
@@ -373,10 +390,11 @@ public final class StoryEditor implements Steps.Edits {
   private void add(Lecture story, boolean isQuestion, IntConsumer atWords) {
     var after = isOfStoryShown() ? PressShown.latestIn(run.draft(), story) : story.end();
     try {
+      boolean hasGossip = PressShown.hasGossip(run.script().place());
       var template =
           isQuestion
-              ? WordsTemplate.question(story, after, PressShown.hasGossip(run.script().place()))
-              : WordsTemplate.words(story, after);
+              ? WordsTemplate.question(story, after, hasGossip)
+              : WordsTemplate.words(story, after, hasGossip);
       hasAddedWords = true;
       if (template.base().lines().count() > story.text().lines().count()) {
         // As typing, a divided line would conflict with that of a step clicked at the same place.

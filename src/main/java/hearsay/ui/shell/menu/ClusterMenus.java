@@ -40,7 +40,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   private static final Texts TEXTS = Texts.of(ClusterMenus.class);
 
   private static final List<Integer> NODE_COUNTS =
-      List.of(1, 2, 3, 5, 8, 10, 12, 20, 30, 60, 100, 150, 300);
+      List.of(1, 2, 3, 4, 5, 6, 8, 10, 12, 20, 30, 60, 100, 150, 300);
 
   /// The entries that need a built-in counter.
   private static final Set<String> COUNTER_ONLY =

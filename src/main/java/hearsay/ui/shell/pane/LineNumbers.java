@@ -1,5 +1,6 @@
 package hearsay.ui.shell.pane;
 
+import javafx.application.Platform;
 import javafx.beans.value.ObservableValue;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
@@ -21,7 +22,7 @@ final class LineNumbers extends Region {
   private final TextArea area;
   private final ObservableValue<Integer> markedLine;
 
-  /// The node with which the area's skin draws the whole text; null until it has a skin.
+  /// The node with which the area's skin draws the whole text.
   private @Nullable Text text;
 
   /// @param markedLine the line whose number stands out, counted from 1, or 0 for none
@@ -30,7 +31,7 @@ final class LineNumbers extends Region {
     this.markedLine = markedLine;
     getStyleClass().add("line-numbers");
     markedLine.subscribe((_, _) -> requestLayout());
-    area.skinProperty().subscribe((_, _) -> findText());
+    findText();
   }
 
   private void findText() {
@@ -39,7 +40,10 @@ final class LineNumbers extends Region {
       text = found;
       found.textProperty().subscribe((_, _) -> requestLayout());
       found.layoutBoundsProperty().subscribe((_, _) -> requestLayout());
-      found.localToSceneTransformProperty().subscribe(this::requestLayout);
+      // The area scrolls during a layout pass, which would ignore the request.
+      found
+          .localToSceneTransformProperty()
+          .subscribe((_, _) -> Platform.runLater(this::requestLayout));
     }
   }
 

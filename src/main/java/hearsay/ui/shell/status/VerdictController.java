@@ -289,7 +289,9 @@ public final class VerdictController {
     detail.setMaxWidth(firstHint.isVisible() ? Double.MAX_VALUE : Region.USE_COMPUTED_SIZE);
     Visibility.set(detail, occupant == statusTopic());
     Visibility.set(captionText, occupant == Topic.CAPTION || notice.isPresent());
-    Visibility.set(captionAction, !captionAction.getText().isEmpty() && !isLecturing());
+    boolean isForPresenter =
+        isLecturing() && !(occupant == Topic.CAPTION && caption().concernsClass());
+    Visibility.set(captionAction, !captionAction.getText().isEmpty() && !isForPresenter);
     Visibility.set(dismiss, notice.isPresent());
     Visibility.set(fire, occupant == Topic.QUEUED_UPDATES);
     Visibility.set(note, occupant == Topic.BOOKMARK || occupant == Topic.BOOKMARK_EDITOR);

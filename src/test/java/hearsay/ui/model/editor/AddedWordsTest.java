@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.run.Outline;
 import hearsay.story.Cue;
+import hearsay.story.Lecture;
 import hearsay.story.Press;
+import hearsay.story.StoryException;
+import hearsay.ui.model.Renames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +86,7 @@ class AddedWordsTest {
 
     assertThat(text())
         .isEqualTo(
-            SETUP + "n1+1/say: one/ask: q/wrong: b/right: a/wrong: /say: two/say: three/say: old/");
+            SETUP + "n1+1/say: one/ask: q/wrong: b/wrong: /right: a/say: two/say: three/say: old/");
   }
 
   @Test
@@ -229,6 +232,63 @@ class AddedWordsTest {
         .containsExactly(
             "n3 comes back empty. 0", "What will n3 show? 0", "Its peers have repaired it. 1");
     assertThat(press().question().isRevealed()).isTrue();
+  }
+
+  @Test
+  void predictedRestartOfAnErasedNodeIsSeenBeforeItsRepair() throws StoryException {
+    user.act(user.editor::newStory);
+    user.increment("n1");
+    user.act(() -> user.model.nodes().crash("n3"));
+    user.act(() -> user.model.nodes().erase("n3")); // the nodes have no logs yet
+    user.addQuestion("What will n3 restart with?", "0", "1");
+    user.act(() -> user.model.nodes().restart("n3"));
+    user.addWords("It was empty, and is repaired.");
+
+    assertThat(text())
+        .startsWith("rule pn/nodes 3/log on/manual off/show graph/n1+1/crash n3/erase n3/ask: ")
+        .endsWith("/pause/restart n3/play/say: It was empty, and is repaired./");
+    assertThat(Lecture.parse(user.text()).warnings()).isEmpty();
+  }
+
+  @Test
+  void otherClickAfterBackTakesThePlaceOfTheStepBeforeTypedWords() {
+    user.act(user.editor::newStory);
+    user.increment("n1");
+    user.increment("n3");
+    user.addWords("All show two.");
+
+    back();
+    user.increment("n2");
+
+    assertThat(text()).endsWith("n1+1/n2+1/say: All show two./");
+  }
+
+  @Test
+  void renameKeepsTypedWordsBetweenTheirSteps() {
+    user.act(user.editor::newStory);
+    user.increment("n1");
+    user.increment("n1");
+    user.addWords("Two.");
+    user.increment("n3");
+    user.addWords("Three.");
+
+    user.model.renames().begin(Renames.Target.ofNode("n1"));
+    user.act(() -> user.model.renames().commit("Rome"));
+
+    assertThat(text()).endsWith("Rome+1/Rome+1/say: Two./n3+1/say: Three./");
+  }
+
+  @Test
+  void backWhilePresentingDoesNotShowAnEarlierStory() {
+    user.play("n1+1\nsay: The answer.");
+    user.next();
+    user.next();
+    user.play("scene: Second\nn1+2");
+    user.model.appearance().projectorProperty().set(true);
+
+    back();
+
+    assertThat(press().text()).isEqualTo("Second");
   }
 
   @Test

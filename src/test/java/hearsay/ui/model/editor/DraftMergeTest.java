@@ -31,7 +31,7 @@ class DraftMergeTest {
           typed and clicked step | a/     | a/b/     | a/b/     | a/b/b/
           repeated step          | a/a/   | a/X/a/Y/ | a/a/a/   | a/X/a/Y/a/
           steps taken back       | a/b/c/ | a/b/X/c/ | a/       | a/X/
-          step replaced          | a/b/   | a/b/X/   | a/c/     | a/X/c/
+          step replaced          | a/b/   | a/b/X/   | a/c/     | a/c/X/
           changed and taken back | a/b/   | a/bX/    | a/       | a/bX/
           waiting message | a/keep m1/ | a/keep m1/X/ | a/b/keep m1/ | a/X/b/keep m1/
           changed setup          | a/b/   | a/b/X/   | c/b/     | c/b/X/
