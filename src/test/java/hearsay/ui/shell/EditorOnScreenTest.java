@@ -11,6 +11,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.input.KeyCode;
+import javafx.scene.paint.Color;
 import javafx.scene.shape.Path;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
@@ -64,6 +65,22 @@ class EditorOnScreenTest {
     });
     lab.robot().type(KeyCode.ENTER);
     lab.until(() -> area.getText().equals(above + "explode\n\nn1+1\n"));
+  }
+
+  @Test
+  void textIsLightInTheDarkThemeAfterItLosesTheFocus() {
+    lab.run(() -> lab.viewModel().appearance().darkProperty().set(true));
+    var area = newStory();
+
+    lab.click("#plus-n1");
+    lab.until(() -> !area.isFocused() && area.getText().contains("n1+1"));
+
+    Color fill =
+        lab.onFx(() -> {
+          area.applyCss();
+          return (Color) ((Text) area.lookup(".text")).getFill();
+        });
+    assertThat(fill.getBrightness()).isGreaterThan(0.5);
   }
 
   private static double middle(Node node, Bounds bounds) {
