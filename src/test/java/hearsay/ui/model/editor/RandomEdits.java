@@ -165,7 +165,9 @@ final class RandomEdits {
     if (!node.equals(other)) {
       clicks.put("link " + node + "-" + other, () -> model.links().toggle(new Link(node, other)));
     }
-    clicks.put("side " + node, () -> model.links().makeSide(Set.of(node)));
+    if (nodes.size() > 1) {
+      clicks.put("side " + node, () -> model.links().makeSide(Set.of(node)));
+    }
     clicks.put("heal all", model.links()::healAll);
     if (now.node(node).filter(NodeSnapshot::isRunning).isPresent()) {
       clicks.put("crash " + node, () -> model.nodes().crash(node));
