@@ -117,15 +117,24 @@ final class PressBuilder {
     }
   }
 
+  private boolean isHeldRestart(Draft press) {
+    return press.kind == Press.Kind.STEP
+        && steps.get(press.taken - 1).command() instanceof Step.Restart
+        && press.taken < steps.size()
+        && steps.get(press.taken).command() instanceof Step.Play;
+  }
+
   private int endOfGroup(int step) {
     return step + Story.firstGroup(steps.subList(step, steps.size())).size();
   }
 
-  /// The first `say:` reveals the answer, or else the last press before a question or the end.
+  /// The first `say:` reveals the answer, or else the last press before a question or the end. A
+  /// restart that a pause holds reveals it at once, because its repair will change what it shows.
   private void showChoices(int asked) {
     int last = asked;
     while (last + 1 < drafts.size()
         && drafts.get(last).kind != Press.Kind.SAY
+        && !isHeldRestart(drafts.get(last))
         && drafts.get(last + 1).kind != Press.Kind.ASK) {
       last++;
     }

@@ -83,6 +83,21 @@ class PausedStoryTest {
   }
 
   @Test
+  void predictedRestartIsMarkedWhileTheNodeIsStillEmpty() throws Exception {
+    lecturer.open(
+        "nodes 2; manual off; n1+4; crash n2\nask: What does n2 restart with?\nright: 0\nwrong: 4\n"
+            + "pause; restart n2; play\nsay: It is repaired.");
+
+    lecturer.next(4);
+    assertThat(lecturer.values()).containsExactly(4L, 0L);
+    assertThat(lecturer.outline().press().orElseThrow().question().isRevealed()).isTrue();
+
+    lecturer.next();
+    assertThat(lecturer.values()).containsExactly(4L, 4L);
+    assertThat(lecturer.outline().press().orElseThrow().question()).isNull();
+  }
+
+  @Test
   void backPassesTheSamePressesAsNext() throws Exception {
     lecturer.open(REPAIR);
     var forward = lecturer.playAll();

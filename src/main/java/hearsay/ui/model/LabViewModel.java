@@ -261,6 +261,7 @@ public final class LabViewModel implements AutoCloseable {
     }
     updater = isBeside ? null : new PresentationUpdater(this);
     followLessons();
+    connectEditor();
     announceChanges();
   }
 
@@ -289,9 +290,13 @@ public final class LabViewModel implements AutoCloseable {
     new PracticePlayback(this);
   }
 
-  private void announceChanges() {
+  private void connectEditor() {
+    choice.setEditor(editor::changeSetup);
     storyPlayer.setOnOpened(
         new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
+  }
+
+  private void announceChanges() {
     announceScenes();
     work.setListener(workAlerts);
     notices.setOnAdded(announcer::announce);

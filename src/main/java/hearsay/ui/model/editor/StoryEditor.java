@@ -2,12 +2,14 @@ package hearsay.ui.model.editor;
 
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.run.OpenStory;
 import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.run.StoryDraft;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
+import hearsay.story.SetupLines;
 import hearsay.story.StoryException;
 import hearsay.story.WordsTemplate;
 import hearsay.ui.model.message.Captions;
@@ -22,8 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -238,12 +242,14 @@ public final class StoryEditor implements Steps.Edits {
   /// If the typed lines are wrong, it lists the mistakes and moves in the story as it was.
   @Override
   public void keepingEdits(Runnable next) {
-    applyInPlace();
+    applyTyped((draft, story) -> story.align(draft.lecture(), draft.position()));
     run.submit(() -> keepingClicks(next));
   }
 
-  /// Applies what is typed, if that is possible without a question, and stays at the press shown.
-  private void applyInPlace() {
+  /// Applies what is typed, if that is possible without a question.
+  ///
+  /// @param place finds the press to show if words have been added
+  private void applyTyped(BiFunction<StoryDraft, Lecture, Lecture.Position> place) {
     if (isOpen) {
       update();
     }
@@ -251,8 +257,7 @@ public final class StoryEditor implements Steps.Edits {
         shown.get() && isEdited() && owner.equals(shownDocument()) && canAdopt()
             ? parse()
             : Optional.<Lecture>empty();
-    typed.ifPresent(
-        story -> play(story, draft -> story.align(draft.lecture(), draft.position()), () -> {}));
+    typed.ifPresent(story -> play(story, draft -> place.apply(draft, story), () -> {}));
   }
 
   @Override
@@ -311,7 +316,7 @@ public final class StoryEditor implements Steps.Edits {
   /// A rename changes the very lines among which typed ones are placed, so those are applied first.
   /// If they are wrong, it only lists the mistakes.
   public void renaming(Runnable rename) {
-    applyInPlace();
+    applyTyped(PressShown::latestIn);
     run.submit(() -> {
       if (!(shown.get() && isEdited() && mistake.get() != null)) {
         renameNow(rename);
@@ -366,6 +371,54 @@ public final class StoryEditor implements Steps.Edits {
                 now);
       }
     });
+  }
+
+  /// Runs `present` once what is typed has been applied. A lecture that its author has just made is
+  /// at its end, and is then presented from its start.
+  public void beforePresenting(Runnable present) {
+    Runnable rewound =
+        () ->
+            run.submit(() -> {
+              var outline = run.script().outline();
+              if (outline.hasWords() && outline.nextPress().isEmpty() && !outline.isAside()) {
+                keepingClicks(() -> run.goToScene(0));
+              }
+              run.submit(present);
+            });
+    if (!shown.get()) {
+      present.run();
+    } else if (isEdited()) {
+      apply(rewound);
+    } else {
+      rewound.run();
+    }
+  }
+
+  /// Changes the setup of the scene shown in the text, because the author of a story wants no
+  /// second scene. Returns false if the editor shows no such text, or its steps would not suit the
+  /// change. It belongs in a press.
+  public boolean changeSetup(UnaryOperator<ClusterSettings> change) {
+    var scene = run.script().place().run().scene();
+    var source = scene.source();
+    if (!shown.get() || source == null || source.first() > 0 || run.comparison().isPresent()) {
+      return false;
+    }
+    update();
+    try {
+      var typed = Lecture.parse(text.get());
+      var draft = run.draft();
+      if (!isOfStoryShown() || !canAdopt()) {
+        return false;
+      }
+      int index = typed.align(draft.lecture(), draft.position()).scene();
+      var changed = SetupLines.change(typed, index, scene.setup(), change.apply(scene.setup()));
+      player.check(changed, /* isRevision= */ true);
+      type(changed.text());
+      apply();
+      return true;
+    } catch (StoryException _) {
+      return false;
+    }
   }
 
   /// Inserts the line for a sentence after the press shown, and after any words typed there.

@@ -16,6 +16,7 @@ public final class Captions {
   private final ReadOnlyObjectWrapper<Caption> current = new ReadOnlyObjectWrapper<>(Caption.NONE);
   private boolean isNew;
   private boolean isUnspoken;
+  private boolean isHeld;
   private long frameNanos;
   private long endsAtNanos;
 
@@ -46,6 +47,11 @@ public final class Captions {
     endsAtNanos = frameNanos + SHOWN_NANOS;
   }
 
+  /// Keeps the current caption until the user acts again.
+  public void hold() {
+    isHeld = true;
+  }
+
   /// Returns the current caption once each time that it is shown, for speech.
   public Optional<Caption> takeUnspoken() {
     var caption = Optional.of(current.get()).filter(it -> isUnspoken && it.isShown());
@@ -62,7 +68,7 @@ public final class Captions {
   /// Clears feedback on an earlier action, because the user has acted again. It would hide what the
   /// new action does. Offers stay.
   public void withdrawOutdated() {
-    if (!current.get().hasAction() && !isNew) {
+    if ((isHeld || !current.get().hasAction()) && !isNew) {
       clear();
     }
   }
@@ -77,7 +83,7 @@ public final class Captions {
     if (isNew) {
       isNew = false;
       endsAtNanos = realNanos + (current.get().hasAction() ? WITH_ACTION_SHOWN_NANOS : SHOWN_NANOS);
-    } else if (current.get().isShown() && realNanos - endsAtNanos >= 0) {
+    } else if (!isHeld && current.get().isShown() && realNanos - endsAtNanos >= 0) {
       clear();
     }
   }
@@ -86,6 +92,7 @@ public final class Captions {
     if (caption.isShown()) {
       current.set(caption);
       isNew = true;
+      isHeld = false;
       isUnspoken = true;
     }
   }

@@ -97,7 +97,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
         .skip(press.kind() == Press.Kind.SAY ? 1 : 0)
         .filter(Press::hasWords)
         .findFirst()
-        .filter(it -> it.kind() == Press.Kind.ASK)
+        .filter(it -> it.kind() == Press.Kind.ASK && it.question() == null)
         .map(it -> new Press.Question(it.text(), List.of(), press.kind() == Press.Kind.SAY));
   }
 

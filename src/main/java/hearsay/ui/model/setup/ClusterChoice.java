@@ -30,6 +30,7 @@ import hearsay.ui.model.settings.LabSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -62,6 +63,8 @@ public final class ClusterChoice {
   /// The latest built-in rule, which stands in for a custom rule wherever a setup is kept.
   private Rule builtInRule;
 
+  private Predicate<UnaryOperator<ClusterSettings>> editor = _ -> false;
+
   public ClusterChoice(
       RunController run,
       Comparison twin,
@@ -84,6 +87,11 @@ public final class ClusterChoice {
     rule.set(settings.rule());
     builtInRule = settings.rule().isCustom() ? savedRule : settings.rule();
     logged.set(settings.isLogged());
+  }
+
+  /// Sets what is first offered each change of the setup, and returns whether it has made it.
+  public void setEditor(Predicate<UnaryOperator<ClusterSettings>> changesSetup) {
+    editor = changesSetup;
   }
 
   public ReadOnlyObjectProperty<Rule> ruleProperty() {
@@ -193,6 +201,9 @@ public final class ClusterChoice {
     confirm(
         fresh,
         () -> {
+          if (editor.test(change)) {
+            return;
+          }
           var before = run.setup();
           run.vary(
               it -> new SetupChange(it, change.apply(it)).checked(),
@@ -208,6 +219,9 @@ public final class ClusterChoice {
             ? new Caption.Nothing()
             : new Caption.Run(TEXTS.phrase("choice.compare"), () -> askFor(variant.get()));
     captions.offer(change.description(), offer);
+    if (run.script().outline().isAside()) { // nothing else tells the class whose rule it sees
+      captions.hold();
+    }
   }
 
   private void explain(String reason) {

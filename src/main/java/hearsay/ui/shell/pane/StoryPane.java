@@ -232,7 +232,10 @@ public final class StoryPane extends VBox {
     if (key.getCode() == KeyCode.ENTER && key.isShortcutDown()) {
       apply();
       key.consume();
-    } else if (key.getCode() == KeyCode.ENTER && area.equals(key.getTarget()) && isAboveChoice()) {
+    } else if ((key.getCode() == KeyCode.ENTER
+            || (key.getCode() == KeyCode.TAB && !key.isShiftDown()))
+        && area.equals(key.getTarget())
+        && isAboveChoice()) {
       moveCaret(endOfLine(area.getCaretPosition() + 1));
       key.consume();
     } else if (key.getCode() == KeyCode.ESCAPE) {

@@ -66,10 +66,8 @@ public final class Projection {
       if (!desktop.isMoving()) {
         fillScreen();
       }
-    } else if (lab.editor().shownProperty().get() && lab.editor().isEdited()) {
-      lab.editor().apply(present);
     } else {
-      present.run();
+      lab.editor().beforePresenting(present);
     }
   }
 

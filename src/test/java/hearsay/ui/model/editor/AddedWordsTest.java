@@ -2,6 +2,7 @@ package hearsay.ui.model.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.Rule;
 import hearsay.run.Outline;
 import hearsay.story.Cue;
 import hearsay.story.Lecture;
@@ -275,7 +276,35 @@ class AddedWordsTest {
     user.model.renames().begin(Renames.Target.ofNode("n1"));
     user.act(() -> user.model.renames().commit("Rome"));
 
-    assertThat(text()).endsWith("Rome+1/Rome+1/say: Two./n3+1/say: Three./");
+    user.increment("n2");
+
+    assertThat(text()).endsWith("Rome+1/Rome+1/say: Two./n3+1/say: Three./n2+1/");
+  }
+
+  @Test
+  void anotherSetupChangesTheTextOfTheSceneShown() {
+    editAfter("scene: A/n1+1/scene: B/rule versioned; manual off/n1+2/say: Two./", 4);
+
+    user.act(() -> user.model.choice().askFor(Rule.PN));
+    user.act(() -> user.model.choice().askForLog(true));
+
+    assertThat(text())
+        .isEqualTo("scene: A/n1+1/scene: B/log on/rule pn; manual off/n1+2/say: Two./");
+    assertThat(user.lab.now().environment().isLogged()).isTrue();
+    assertThat(press().text()).isEqualTo("Two.");
+  }
+
+  @Test
+  void demoThatHasJustBeenMadeIsPresentedFromItsStart() {
+    user.act(user.editor::newStory);
+    user.increment("n1");
+    user.addWords("One.");
+    var shown = new ArrayList<Press.Kind>();
+
+    user.act(() -> user.editor.beforePresenting(() -> shown.add(press().kind())));
+
+    assertThat(shown).containsExactly(Press.Kind.SCENE);
+    assertThat(user.lab.value("n1")).isZero();
   }
 
   @Test

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Step;
 import hearsay.ui.model.message.Caption;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.StageView;
 import java.io.IOException;
@@ -144,6 +145,9 @@ class SetupChangeTest {
     choose(Rule.PN);
     assertThat(teacher.values()).containsExactly(3L, 3L);
     assertThat(teacher.model.presentation().get().board().lines()).isEmpty();
+    teacher.lab.sleep(2 * Captions.WITH_ACTION_SHOWN_NANOS);
+    teacher.lab.pulse();
+    assertThat(captionKey()).as("it stays until Next").isEqualTo("choice.varied");
 
     teacher.next();
     assertThat(teacher.lab.now().rule()).isEqualTo(Rule.VERSIONED);
