@@ -7,6 +7,8 @@ import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.journal.event.Link;
 import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +49,8 @@ final class Retirement {
       if (!busy.isEmpty()) {
         LOG.warn("closing the connections of the old cluster while {} are still busy", busy);
       }
-      if (!waits.forCluster().await(this::disconnectAll)) {
+      var open = new ArrayDeque<Link>();
+      if (!waits.forCluster().await(() -> disconnectAll(open))) {
         LOG.warn("some connections of the old cluster did not close in time");
       }
     }
@@ -64,9 +67,16 @@ final class Retirement {
     discovery.reactivate(members.all().stream().filter(Member::isRunning).toList());
   }
 
-  /// Disconnects every link, and returns whether all were already closed.
-  private boolean disconnectAll() {
-    return links.links().stream().filter(this::disconnect).toList().isEmpty();
+  /// Disconnects every link, and returns whether all were already closed. A mesh has thousands, so
+  /// it looks at all of them again only once those that were `open` at the last look have closed.
+  private boolean disconnectAll(Queue<Link> open) {
+    while (!open.isEmpty() && !disconnect(open.element())) {
+      open.remove();
+    }
+    if (open.isEmpty()) {
+      links.links().stream().filter(this::disconnect).forEach(open::add);
+    }
+    return open.isEmpty();
   }
 
   /// Disconnects a link between local nodes. Returns whether either node still had a socket open.
