@@ -67,8 +67,8 @@ final class Retirement {
     discovery.reactivate(members.all().stream().filter(Member::isRunning).toList());
   }
 
-  /// Disconnects every link, and returns whether all were already closed. A mesh has thousands, so
-  /// it looks at all of them again only once those that were `open` at the last look have closed.
+  /// Disconnects every link, and returns whether all were already closed. A large mesh has
+  /// thousands of links, so it scans them again only after those in `open` have closed.
   private boolean disconnectAll(Queue<Link> open) {
     while (!open.isEmpty() && !disconnect(open.element())) {
       open.remove();

@@ -66,7 +66,7 @@ public final class Captions {
   }
 
   /// Clears feedback on an earlier action, because the user has acted again. It would hide what the
-  /// new action does. Offers stay.
+  /// new action does. Offers stay, unless they are [held][#hold].
   public void withdrawOutdated() {
     if ((isHeld || !current.get().hasAction()) && !isNew) {
       clear();

@@ -89,7 +89,7 @@ public final class ClusterChoice {
     logged.set(settings.isLogged());
   }
 
-  /// Sets what is first offered each change of the setup, and returns whether it has made it.
+  /// Lets the editor handle a change of the setup first. `changesSetup` returns true if it has.
   public void setEditor(Predicate<UnaryOperator<ClusterSettings>> changesSetup) {
     editor = changesSetup;
   }
