@@ -128,7 +128,7 @@ class ReleasedSettingsTest {
       var lab = new LabViewModel(Cluster.start(ClusterSettings.of(1)), loaded.settings());
       try {
         lab.work().openAndRead(file.openWork());
-        var study = lab.lessons().study();
+        var study = lab.study();
         assertThat(Course.LESSONS.stream().filter(study.work()::hasPassed))
             .containsExactlyInAnyOrderElementsOf(expected);
         assertThat(study.planProperty().get().topics())

@@ -202,7 +202,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
     var options =
         LabOptions.of(LabOptions.Setup.SAVED, LabOptions.Network.LOCAL, LabOptions.Source.BUILT_IN);
     return new LabLauncher(options, spec.commandLine().getOut(), spec.commandLine().getErr())
-        .run(window -> show.accept(window.viewModel().lessons().practice()));
+        .run(window -> show.accept(window.viewModel().study().practice()));
   }
 
   private void print(Problem problem) {

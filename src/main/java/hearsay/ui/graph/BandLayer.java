@@ -2,6 +2,7 @@ package hearsay.ui.graph;
 
 import hearsay.base.text.Language;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.ui.draw.Palette;
@@ -14,11 +15,13 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.Band;
 import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.graph.inside.ShownBytes;
-import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.presentation.ShownPresentation;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
@@ -30,7 +33,9 @@ final class BandLayer {
   /// A smaller panel, as on a stage that has no size yet, stays empty. In pixels.
   private static final double MIN_SIDE = 20;
 
-  private final LabViewModel model;
+  private final Timeline timeline;
+  private final ShownPresentation presentation;
+  private final Supplier<Landings> landings;
   private final Pane host;
   private final PixelLayer pixels = new PixelLayer();
 
@@ -45,10 +50,17 @@ final class BandLayer {
   private List<Object> painted = List.of();
 
   /// Fills `host`, whose origin is that of the graph.
-  BandLayer(LabViewModel model, Pane host) {
-    this.model = model;
+  BandLayer(
+      Timeline timeline,
+      ShownPresentation presentation,
+      Supplier<Landings> landings,
+      ServerControls server,
+      Pane host) {
+    this.timeline = timeline;
+    this.presentation = presentation;
+    this.landings = landings;
     this.host = host;
-    server = new ServerControls(model.discovery(), model.operations());
+    this.server = server;
     bytesText.setId("bytes");
     bytesText.setManaged(false);
     bytesText.setMouseTransparent(true);
@@ -59,7 +71,7 @@ final class BandLayer {
 
   /// Places the panels at the top of `stage`, and returns the room that remains.
   Box reserveSpace(Box stage, ShownMoment now, TextSize text, double scale) {
-    var subject = model.presentation().get().scene().subject();
+    var subject = presentation.get().scene().subject();
     band = Band.of(stage, subject, now.snapshot().environment().discovery() != null, text.notes());
     var box = band.bytes();
     bytesText.resizeRelocate(box.x(), box.y(), box.width(), box.height());
@@ -88,7 +100,7 @@ final class BandLayer {
     if (places == null) {
       return;
     }
-    var journal = model.timeline().journal();
+    var journal = timeline.journal();
     var discovery = isShown(places.server()) ? now.snapshot().environment().discovery() : null;
     if (discovery != null && (list == null || !discovery.equals(listed))) {
       list = new ServerList(journal, now.snapshot(), discovery);
@@ -102,9 +114,9 @@ final class BandLayer {
                 it.at(
                     journal,
                     now.snapshot(),
-                    model.landings(),
+                    landings.get(),
                     picked,
-                    model.presentation().get().concealed()));
+                    presentation.get().concealed()));
     List<Object> key = List.of(bytes, entries, palette, Language.current());
     if (!key.equals(painted)) {
       painted = key;

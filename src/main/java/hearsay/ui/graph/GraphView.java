@@ -12,6 +12,7 @@ import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.RecoveryPacer.Pace;
 import hearsay.ui.graph.discovery.Registrations;
+import hearsay.ui.graph.discovery.ServerControls;
 import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.flight.MessageHits;
 import hearsay.ui.graph.geometry.Box;
@@ -48,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.collections.MapChangeListener;
@@ -254,7 +256,12 @@ public final class GraphView extends Region {
 
   /// Lets this graph show a new user once how to split the network.
   public void addSplitHint() {
-    getChildren().addAll(new SplitHint(model, this, () -> plan, this::areCardsMoving).nodes());
+    BooleanSupplier isWanted =
+        () -> model.wantsHints() && model.snapshotProperty().get().cutLinks().isEmpty();
+    var hint =
+        new SplitHint(
+            model.hints(), model.appearance(), isWanted, this, () -> plan, this::areCardsMoving);
+    getChildren().addAll(hint.nodes());
   }
 
   /// Cancels a link-cutting drag. If there is no such drag, closes the popover or the one opened
@@ -457,7 +464,15 @@ public final class GraphView extends Region {
   /// Returns what the *Inside* stage, if it is shown, leaves of `all` for the cards.
   private Box reserveBand(Box all) {
     if (model.appearance().stageProperty().get() == StageView.INSIDE) {
-      band = band == null ? new BandLayer(model, bandHost) : band;
+      band =
+          band == null
+              ? new BandLayer(
+                  model.timeline(),
+                  model.presentation(),
+                  model::landings,
+                  new ServerControls(model.discovery(), model.operations()),
+                  bandHost)
+              : band;
       return band.reserveSpace(all, now, textSize(), outputScale());
     }
     if (band != null) {

@@ -5,6 +5,7 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.Study;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ final class CourseTabs {
 
   private CourseTabs() {}
 
-  static Region create(Lessons lessons, LessonPane.FileActions files) {
+  static Region create(Lessons lessons, Study study, LessonPane.FileActions files) {
     var course = lessons.contents();
     var tabs =
         PaneTabs.of(
@@ -44,7 +45,7 @@ final class CourseTabs {
                                 course.scenesProperty(),
                                 course.titlesProperty(),
                                 course.recentFiles()))),
-                tab("study", () -> study(lessons, files))),
+                tab("study", () -> study(lessons, study, files))),
             course.tabProperty());
     // The tabs wrap if the panel is too narrow for their names.
     var header = new FlowPane(tabs.header().getChildren().toArray(Node[]::new));
@@ -78,11 +79,11 @@ final class CourseTabs {
         () -> TEXTS.get("course." + id), id, content, new SimpleBooleanProperty(true));
   }
 
-  private static Node study(Lessons lessons, LessonPane.FileActions files) {
-    var list = new StudyList(lessons, new SimpleBooleanProperty(), files);
+  private static Node study(Lessons lessons, Study study, LessonPane.FileActions files) {
+    var list = new StudyList(lessons, study, new SimpleBooleanProperty(), files);
     Observable[] sources = {
-      lessons.study().planProperty(),
-      lessons.study().workProperty(),
+      study.planProperty(),
+      study.workProperty(),
       lessons.viewProperty(),
       lessons.contents().lessonsProperty(),
       list.showsMore()

@@ -12,6 +12,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.Study;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +53,7 @@ public final class LessonPane extends BorderPane {
   private static final int TEXT_STEP = 5;
 
   private final Lessons lessons;
+  private final Study study;
   private final FileActions files;
   private final Label title = label("", "lesson-title");
   private final Label pageNumber = new Label();
@@ -75,10 +77,11 @@ public final class LessonPane extends BorderPane {
       Runnable saveProgress,
       Runnable back) {}
 
-  public LessonPane(Lessons lessons, FileActions files) {
+  public LessonPane(Lessons lessons, Study study, FileActions files) {
     this.lessons = lessons;
+    this.study = study;
     this.files = files;
-    course = CourseTabs.create(lessons, files);
+    course = CourseTabs.create(lessons, study, files);
     setId("lessonPane");
     getStyleClass().add("lesson-pane");
     getStylesheets().add(stylesheet());
@@ -86,7 +89,7 @@ public final class LessonPane extends BorderPane {
     HBox.setHgrow(title, Priority.ALWAYS);
     var close = PageParts.button("lessonClose", "✕", lessons::close);
     close.getStyleClass().add("flat");
-    restart = PageParts.button("lessonAgain", "↻", lessons::restart);
+    restart = PageParts.button("lessonAgain", "↻", lessons.opener()::restart);
     restart.getStyleClass().add("flat");
     var header = new HBox(title, restart, close);
     header.getStyleClass().add("lesson-header");
@@ -153,7 +156,7 @@ public final class LessonPane extends BorderPane {
       }
       case View.Playing playing -> {
         title.setText(lessons.text(playing.lesson().title()));
-        var page = new PageView(lessons, playing, files);
+        var page = new PageView(lessons, study, playing, files);
         scrollPane.setContent(
             whatIf == null ? page.body() : new WhatIfView(lessons, whatIf).body());
         content.getChildren().add(page.footer());

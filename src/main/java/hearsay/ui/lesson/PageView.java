@@ -37,7 +37,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
 /// The view of one lesson page, with its text, task and outcome.
-record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions files) {
+record PageView(Lessons lessons, Study study, View.Playing playing, LessonPane.FileActions files) {
   private static final Texts TEXTS = Texts.of(PageView.class);
 
   /// The number of characters that fit on the Next button in the narrowest pane.
@@ -47,7 +47,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     var column = FormControls.column("lesson-body");
     var parts = column.getChildren();
     if (isSummary()) {
-      parts.addAll(new SummaryView(lessons, playing).parts());
+      parts.addAll(new SummaryView(lessons, study, playing).parts());
       if (lessons.votes().isInUse()) {
         parts.add(saveLink());
       }
@@ -322,7 +322,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
     turning.getStyleClass().add("page-turning");
     var footer = FormControls.column("lesson-footer", turning);
     if (isSummary()) {
-      footer.getChildren().addFirst(label(lessons.study().describeNext(), "next-thing"));
+      footer.getChildren().addFirst(label(study.describeNext(), "next-thing"));
     }
     if (isSummary() && !progress.isReview()) {
       footer.getChildren().addFirst(new HandInView(lessons.handIn(), files.saveAnswers()));
@@ -337,7 +337,7 @@ record PageView(Lessons lessons, View.Playing playing, LessonPane.FileActions fi
   }
 
   private Button proceed() {
-    var button = wide("lessonContinue", Study.continueText(), lessons.study()::proceed);
+    var button = wide("lessonContinue", Study.continueText(), study::proceed);
     FormControls.ignoreSecondClick(button);
     return button;
   }

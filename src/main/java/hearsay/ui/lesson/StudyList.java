@@ -28,12 +28,12 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 
 /// The course panel's *Study* tab: the topics with their parts, and the further lessons.
-record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActions files) {
+record StudyList(
+    Lessons lessons, Study study, BooleanProperty showsMore, LessonPane.FileActions files) {
   private static final Texts TEXTS = Texts.of(StudyList.class);
 
   /// The button above the list, which stays in view.
   Node header() {
-    var study = lessons.study();
     var plan = study.planProperty().get();
     var ready =
         label(TEXTS.get("study.ready.count", plan.readyTopics(), plan.topics().size()), "quiet");
@@ -55,7 +55,7 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
   }
 
   List<Node> rows() {
-    var plan = lessons.study().planProperty().get();
+    var plan = study.planProperty().get();
     var rows = new ArrayList<Node>();
     rows.add(label(TEXTS.get("study.about"), "course-about"));
     plan.topics().forEach(standing -> rows.add(topic(standing, plan.next())));
@@ -109,7 +109,7 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
         PageParts.button(
             part.name().toLowerCase(Locale.ROOT) + "-" + topic.id(),
             text,
-            () -> lessons.study().open(topic, part));
+            () -> study.open(topic, part));
     button.getStyleClass().add("study-part");
     if (isDone) {
       button.getStyleClass().add("done");
@@ -138,10 +138,10 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
 
   /// The best score in a lesson. Some releases kept only that it had been taken.
   private Optional<String> result(String id) {
-    if (lessons.attempts().unfinishedTitle(id).isPresent()) {
+    if (lessons.opener().attempts().unfinishedTitle(id).isPresent()) {
       return Optional.of(TEXTS.get("study.begun"));
     }
-    var work = lessons.study().work();
+    var work = study.work();
     return work.bestScore(id)
         .filter(best -> best.total() > 0)
         .map(best -> ScoreText.points(best.points(), best.total()))
@@ -165,20 +165,20 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
   }
 
   private void addMore(List<Node> rows) {
-    var kept = lessons.attempts().files();
+    var kept = lessons.opener().attempts().files();
     for (var file : kept) {
       rows.add(
           PageParts.entry(
               "lesson-file-" + kept.indexOf(file),
               file.title(),
               TEXTS.get(
-                  lessons.attempts().unfinishedTitle(file.key()).isPresent()
+                  lessons.opener().attempts().unfinishedTitle(file.key()).isPresent()
                       ? "study.begun"
                       : "study.taken"),
               new Region(),
-              () -> lessons.resume(file.key())));
+              () -> lessons.opener().resume(file.key())));
     }
-    var earlier = lessons.attempts().atEarlierVersions();
+    var earlier = lessons.opener().attempts().atEarlierVersions();
     for (var attempt : earlier) {
       rows.add(
           PageParts.entry(
@@ -186,7 +186,7 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
               Attempts.title(attempt),
               TEXTS.get("study.earlier"),
               new Region(),
-              () -> lessons.openEarlier(attempt)));
+              () -> lessons.opener().openEarlier(attempt)));
     }
     for (var group : Course.MORE) {
       rows.add(label(group.title(), "lesson-unit"));
@@ -202,7 +202,7 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
     status.getStyleClass().add("entry-status");
     status.setMinWidth(Region.USE_PREF_SIZE);
     status.setMaxHeight(Region.USE_PREF_SIZE);
-    if (lessons.study().work().hasPassed(id)) {
+    if (study.work().hasPassed(id)) {
       status.getChildren().add(PageParts.mark(true));
     }
     var button =
@@ -211,7 +211,7 @@ record StudyList(Lessons lessons, BooleanProperty showsMore, LessonPane.FileActi
             lessons.text(lesson.title()),
             Course.summary(id),
             status,
-            () -> lessons.resume(id));
+            () -> lessons.opener().resume(id));
     button.setAccessibleText(button.getAccessibleText() + ", " + text);
     return button;
   }

@@ -20,7 +20,7 @@ import javafx.scene.layout.VBox;
 
 /// The page that ends a lesson: score, key idea, exam question, terms and reference. A review ends
 /// with its score alone.
-record SummaryView(Lessons lessons, View.Playing playing) {
+record SummaryView(Lessons lessons, Study study, View.Playing playing) {
   private static final Texts TEXTS = Texts.of(SummaryView.class);
 
   List<Node> parts() {
@@ -28,7 +28,7 @@ record SummaryView(Lessons lessons, View.Playing playing) {
     var parts = new ArrayList<Node>();
     lessons.score(playing).map(this::score).ifPresent(parts::add);
     if (lessons.score(playing).isPresent()) {
-      lessons.study().topicOfLesson().map(this::standing).ifPresent(parts::add);
+      study.topicOfLesson().map(this::standing).ifPresent(parts::add);
     }
     if (playing.progress().isReview()) {
       return parts;
@@ -76,7 +76,7 @@ record SummaryView(Lessons lessons, View.Playing playing) {
   }
 
   private Node standing(CourseTopic topic) {
-    var text = label(lessons.study().describe(topic), "lesson-hint");
+    var text = label(study.describe(topic), "lesson-hint");
     text.setId("lessonStanding");
     return text;
   }

@@ -151,7 +151,7 @@ public record LabOptions(
   public record FirstLesson(Lesson lesson, @Nullable Path file, long seed, String typedSeed) {
     /// Starts or continues the lesson. The running cluster must already have the lesson's setup.
     public void begin(Lessons lessons) {
-      lessons.play(lesson, file, seed);
+      lessons.opener().play(lesson, file, seed);
     }
   }
 
@@ -162,7 +162,7 @@ public record LabOptions(
             ? Optional.of(LessonStamp.of(playing.lesson(), lessons.handIn().seed()))
             : Optional.empty());
     if (setup.seed != null) {
-      lessons.assign(setup.seed, source.lesson == null ? "" : source.lesson.typedSeed());
+      lessons.opener().assign(setup.seed, source.lesson == null ? "" : source.lesson.typedSeed());
     }
     if (source.lesson != null) {
       sessions.labelWith(source.lesson.typedSeed());

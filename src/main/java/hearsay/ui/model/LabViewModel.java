@@ -26,6 +26,7 @@ import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.editor.WarningNotice;
 import hearsay.ui.model.gossip.GossipViewModel;
 import hearsay.ui.model.history.Timeline;
+import hearsay.ui.model.lesson.CourseContents;
 import hearsay.ui.model.lesson.LessonComparison;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.ProgressFiles;
@@ -141,6 +142,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Steps steps;
   private final RuleFiles rules;
   private final Lessons lessons;
+  private final Study study;
 
   private final ExternalReports externalReports;
   private final VerdictViewModel verdict = new VerdictViewModel();
@@ -241,14 +243,16 @@ public final class LabViewModel implements AutoCloseable {
     var presenting = appearance.presenting();
     var scenes = new TopicScenes(run, modes, presenting, work, this::frameNanos, run()::watch);
     picks = new Picks(run, presentation, presenting);
-    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, activity, work, scenes);
-    progressFiles = new ProgressFiles(work, lessons, sessions, captions, notices);
+    var contents = new CourseContents(activity, work, notices);
+    lessons = new Lessons(run, modes, choice, whatIf, captions, notices, contents, work);
+    study = new Study(lessons, scenes, work, modes, prompt);
+    progressFiles = new ProgressFiles(work, lessons.handIn(), study, sessions, captions, notices);
     workAlerts = new WorkAlerts(progressFiles, modes, notices);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
     renames = new Renames(run, presentation, snapshot::get, editor::renaming);
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
-    steps = new Steps(run, modes, presentation, afterLast, lessons, picks, editor);
+    steps = new Steps(run, modes, presentation, afterLast, lessons, study, picks, editor);
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.addStill(_ -> presets.onFrame());
@@ -256,10 +260,8 @@ public final class LabViewModel implements AutoCloseable {
     loaded = settings;
     var compared = twin.shownProperty().map(LabViewModel::selection);
     inspector = new InspectorOpener(panes, appearance, presentation, selection, compared);
-    if (otherSide == null) {
-      displayRun();
-    }
-    updater = isBeside ? null : new PresentationUpdater(this);
+    displayRun();
+    updater = isBeside ? null : createUpdater();
     followLessons();
     connectEditor();
     announceChanges();
@@ -272,10 +274,16 @@ public final class LabViewModel implements AutoCloseable {
             new Script(run.script().live().counterpart().orElseThrow()), Runnable::run, captions);
   }
 
+  private PresentationUpdater createUpdater() {
+    return new PresentationUpdater(modes, lessons, timeline, presentation, panes, appearance);
+  }
+
   private void displayRun() {
-    var display = new RunDisplay(this, run);
-    run.setListener(display);
-    gate.follow(display);
+    if (otherSide == null) {
+      var display = new RunDisplay(this, run);
+      run.setListener(display);
+      gate.follow(display);
+    }
   }
 
   private void followLessons() {
@@ -287,7 +295,7 @@ public final class LabViewModel implements AutoCloseable {
                 && !storyPlayer.ownsRun()
                 && (lessons.isPlaying() || !lessons.isOpen())));
     lessons.viewProperty().subscribe(this::followLesson);
-    new PracticePlayback(this);
+    new PracticePlayback(modes, study.practice(), timeline, selection, captions);
   }
 
   private void connectEditor() {
@@ -304,8 +312,8 @@ public final class LabViewModel implements AutoCloseable {
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
-    lessons.practice().attemptProperty().subscribe((_, now) -> announcer.announce(now));
-    lessons.practice().markingProperty().subscribe((_, now) -> announcer.announce(now));
+    study.practice().attemptProperty().subscribe((_, now) -> announcer.announce(now));
+    study.practice().markingProperty().subscribe((_, now) -> announcer.announce(now));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));
   }
 
@@ -316,7 +324,6 @@ public final class LabViewModel implements AutoCloseable {
             (before, now) -> before.ifPresent(a -> now.ifPresent(b -> announcer.follow(a, b))));
     steps.setOnUnanswered(
         () -> picks.shownProperty().get().ifPresent(it -> announcer.announce(it.prompt())));
-    var study = lessons.study();
     study
         .scenes()
         .watchingProperty()
@@ -397,8 +404,8 @@ public final class LabViewModel implements AutoCloseable {
     return run.isBusy()
         || rules.isLoading()
         || work.isSaving()
-        || lessons.practice().isLoading()
-        || lessons.study().scenes().isPausing()
+        || study.practice().isLoading()
+        || study.scenes().isPausing()
         || arrivals.isHolding();
   }
 
@@ -529,6 +536,10 @@ public final class LabViewModel implements AutoCloseable {
 
   public Lessons lessons() {
     return lessons;
+  }
+
+  public Study study() {
+    return study;
   }
 
   public TeacherNotes notes() {
@@ -769,6 +780,7 @@ public final class LabViewModel implements AutoCloseable {
     }
     discovery.onFrame(now, reading.fresh());
     pace.onFrame(now);
+    study.onFrame();
     lessons.onFrame(realNanos);
     captions.onFrame(realNanos);
   }

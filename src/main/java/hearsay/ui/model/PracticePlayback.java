@@ -8,9 +8,12 @@ import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.message.Captions;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.selection.Measure;
 import hearsay.ui.model.selection.Selection;
+import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,18 +21,25 @@ import org.jspecify.annotations.Nullable;
 /// Shows the recorded run of the practice problem that is being watched, and afterwards the place
 /// that was shown before. Application thread only.
 final class PracticePlayback {
-  private final LabViewModel lab;
+  private final SelectionState selection;
+  private final Captions captions;
   private final Timeline timeline;
   private final Practice practice;
 
   /// The place behind Practice; null outside it.
   private Run.@Nullable Place covered;
 
-  PracticePlayback(LabViewModel lab) {
-    this.lab = lab;
-    timeline = lab.timeline();
-    practice = lab.lessons().practice();
-    lab.modes().modeProperty().subscribe((_, now) -> follow(now));
+  PracticePlayback(
+      ModeSwitch modes,
+      Practice practice,
+      Timeline timeline,
+      SelectionState selection,
+      Captions captions) {
+    this.selection = selection;
+    this.captions = captions;
+    this.timeline = timeline;
+    this.practice = practice;
+    modes.modeProperty().subscribe((_, now) -> follow(now));
   }
 
   private void follow(WindowMode now) {
@@ -38,7 +48,7 @@ final class PracticePlayback {
     if (now instanceof WindowMode.Practising(var watched, _) && watched != null) {
       showRun(watched);
     } else if (!behind.equals(timeline.script().mark())) {
-      lab.captions().clear();
+      captions.clear();
       timeline.show(behind);
     }
   }
@@ -75,10 +85,8 @@ final class PracticePlayback {
             .filter(it -> pair.stream().anyMatch(box -> box.key().equals(it.event().key())))
             .map(it -> it.event().position())
             .toList();
-    lab.selection().select(new Selection.Event(positions.getFirst()));
-    lab.selection()
-        .measure(
-            new Measure.Between(
-                EventDistance.of(journal, positions.getFirst(), positions.getLast())));
+    selection.select(new Selection.Event(positions.getFirst()));
+    selection.measure(
+        new Measure.Between(EventDistance.of(journal, positions.getFirst(), positions.getLast())));
   }
 }

@@ -187,7 +187,7 @@ public final class Presets {
     if (lesson.isPresent()) {
       modes.startNew(() -> {
         look.run();
-        lessons.resume(lesson.get());
+        lessons.opener().resume(lesson.get());
       });
     } else if (!isSame && choice.gossip().isAvailable(start.cluster().gossipMode())) {
       modes.startNew(() -> {

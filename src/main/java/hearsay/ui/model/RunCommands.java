@@ -27,7 +27,7 @@ public record RunCommands(LabViewModel lab) {
       }
       case WindowMode.Viewing it when it.behind() != null || timeline.isRecordedStory() ->
           timeline.showStart(timeline.run());
-      case WindowMode.InLesson it when !it.isHidden() -> lab.lessons().askToRestart();
+      case WindowMode.InLesson it when !it.isHidden() -> lab.lessons().opener().askToRestart();
       case WindowMode.InLesson _ -> leaveHiddenLesson();
       case WindowMode.Lab _, WindowMode.Presenting _, WindowMode.Viewing _ -> {
         if (lab.rules().isStopped()) {

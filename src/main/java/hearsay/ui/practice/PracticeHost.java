@@ -2,7 +2,6 @@ package hearsay.ui.practice;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.mode.ModeSwitch;
@@ -40,14 +39,14 @@ public final class PracticeHost {
   /// @param firstScreen creates the button that leads to the first screen
   public PracticeHost(
       ModeSwitch modes,
-      Lessons lessons,
+      Study study,
       Appearance appearance,
       BorderPane room,
       Pane banners,
       Node home,
       Supplier<Node> firstScreen) {
-    practice = lessons.practice();
-    study = lessons.study();
+    practice = study.practice();
+    this.study = study;
     this.appearance = appearance;
     this.room = room;
     this.banners = banners;

@@ -82,7 +82,11 @@ public final class LabController {
             viewModel.appearance().projectorProperty().or(viewModel.presentation().pressShown()));
     var isLive = viewModel.timeline().liveProperty();
     var figures = new EntriesHost(pictures, viewModel.lessons(), viewModel.snapshotProperty());
-    stage.getChildren().addFirst(new BoardPane(viewModel, figures));
+    stage
+        .getChildren()
+        .addFirst(
+            new BoardPane(
+                viewModel.presentation(), viewModel.verdict(), viewModel.appearance(), figures));
     stage.getChildren().add(new PlayButton(viewModel.timeline(), viewModel.pulses()));
     // The engine's settings do not apply to the past.
     var engine = new StackPane(new EngineBanner(viewModel.engine(), menus));
@@ -91,7 +95,7 @@ public final class LabController {
     middle.setTop(banners);
     new PracticeHost(
         viewModel.modes(),
-        viewModel.lessons(),
+        viewModel.study(),
         viewModel.appearance(),
         room,
         banners,
@@ -120,6 +124,7 @@ public final class LabController {
     new LessonPaneHost(
         room,
         viewModel.lessons(),
+        viewModel.study(),
         new LessonPane.FileActions(
             () -> files.open(room.getScene().getWindow()),
             files::open,
@@ -157,7 +162,9 @@ public final class LabController {
   /// Returns the row below the stage: the steps, and the signs for history and a pause. The signs
   /// add no height, so they move no card.
   private HBox strip(Region... signs) {
-    var steps = StepStrip.create(viewModel.steps(), viewModel.lessons(), viewModel.appearance());
+    var steps =
+        StepStrip.create(
+            viewModel.steps(), viewModel.lessons(), viewModel.study(), viewModel.appearance());
     steps.setPrefWidth(0);
     HBox.setHgrow(steps, Priority.ALWAYS);
     var corner = new StackPane(signs);

@@ -80,7 +80,7 @@ final class TwinFrame extends Region {
     VBox.setVgrow(view, Priority.ALWAYS);
     markWhenWrong(mainColumn, viewModel);
     words = new WordsBar(viewModel.presentation(), viewModel.appearance().barTextSize());
-    choices = new ChoiceBar(viewModel);
+    choices = new ChoiceBar(viewModel.presentation(), viewModel.picks(), viewModel.appearance());
     statusBar = (Region) mainVerdict.lookup(".status-bar");
     isLineBorrowed =
         viewModel
@@ -98,13 +98,19 @@ final class TwinFrame extends Region {
     setMinSize(0, 0);
     twin.shownProperty().subscribe(this::show);
     viewModel.appearance().presenting().subscribe(_ -> orderBars());
-    var watching = viewModel.lessons().study().scenes().watchingProperty();
+    var watching = viewModel.study().scenes().watchingProperty();
     watching.map(Optional::isPresent).subscribe(this::showControls);
   }
 
   private void showControls(boolean isWatching) {
     if (isWatching && controls == null) {
-      controls = new WatchControls(first, getScene().getRoot());
+      controls =
+          new WatchControls(
+              first.study(),
+              first.steps(),
+              first.picks(),
+              first.appearance(),
+              getScene().getRoot());
       getChildren().add(controls);
     }
     requestLayout();

@@ -83,7 +83,7 @@ public final class LessonTour {
   }
 
   private static void play(TourDriver driver, Lessons lessons, Lesson lesson) {
-    FxThread.run(() -> lessons.start(lesson));
+    FxThread.run(() -> lessons.opener().start(lesson));
     FxThread.until(() -> "the lesson's cluster has started", lessons::isPlaying);
     driver.useShortDelay();
     var isAtKeyMoment = false;

@@ -40,7 +40,9 @@ class ShownWaysTest {
   @Test
   void aHuntShowsWhichLinkIsBadOnlyOnceSomebodyHasNamedOne() {
     var lessons = lab.model().lessons();
-    lessons.start(LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow());
+    lessons
+        .opener()
+        .start(LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow());
     lab.until(() -> isAsking() && isAnyLossy());
 
     assertThat(worn()).isEmpty();
@@ -61,7 +63,7 @@ class ShownWaysTest {
     assertThat(ways.visibleEffects(lost, now())).isEqualTo(lost);
 
     var hunt = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
-    lab.model().lessons().start(hunt);
+    lab.model().lessons().opener().start(hunt);
     lab.until(this::isAsking);
     assertThat(ways.visibleEffects(lost, now())).isEmpty();
 
@@ -75,7 +77,7 @@ class ShownWaysTest {
     level.set(DetailLevel.EXPLORE);
 
     var hunt = LessonLibrary.open().find("which-rule", 1).orElseThrow().lesson().orElseThrow();
-    lab.model().lessons().start(hunt);
+    lab.model().lessons().opener().start(hunt);
 
     assertThat(level.get()).isEqualTo(DetailLevel.LECTURE);
   }

@@ -50,7 +50,7 @@ class AnsweringTest {
     pages = student.openList();
     var read = LessonFile.read(QUIZ, "quiz.yaml", 1);
     var quiz = read.lesson().orElseThrow(() -> new AssertionError(read.problems()));
-    lab.run(() -> student.lessons().start(quiz));
+    lab.run(() -> student.lessons().opener().start(quiz));
   }
 
   @Test

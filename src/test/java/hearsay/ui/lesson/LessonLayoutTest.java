@@ -109,7 +109,7 @@ class LessonLayoutTest {
   private void play(LessonFile.Result file) {
     var lesson = file.lesson().orElseThrow();
     onFx(() -> {
-      model.lessons().play(lesson, null, 1);
+      model.lessons().opener().play(lesson, null, 1);
       return true;
     });
     until(model, () -> !model.isBusy());

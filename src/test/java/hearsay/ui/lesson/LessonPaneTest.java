@@ -39,7 +39,7 @@ class LessonPaneTest {
     lab.run(() -> {
       lab.stage().setWidth(1366);
       lab.stage().setHeight(768);
-      student.lessons().start(ReleasedLessons.of("partition-and-heal"));
+      student.lessons().opener().start(ReleasedLessons.of("partition-and-heal"));
     });
     student.until(now -> now.phase() == Phase.TURN);
   }

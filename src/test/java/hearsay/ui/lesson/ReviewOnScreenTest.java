@@ -25,7 +25,7 @@ class ReviewOnScreenTest {
   @Test
   void reviewAsksItsPagesAndEndsWithTheScoreAlone() {
     lab.run(() -> lab.viewModel().work().add(SampleAttempts.atBundled("stale-read", "srrs")));
-    lab.run(() -> student.lessons().review("stale-read"));
+    lab.run(() -> student.lessons().opener().review("stale-read"));
     student.until(now -> now.phase() == Phase.ASKING);
     assertThat(lab.text(".lesson-review")).containsSubsequence("1", "2");
     assertThat(List.of("#lessonPage", ".lesson-earlier", "#classVote")).noneMatch(lab::isShown);

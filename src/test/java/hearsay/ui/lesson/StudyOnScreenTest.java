@@ -49,7 +49,7 @@ class StudyOnScreenTest {
       student.until(now -> now.shownPage() == wanted);
     }
 
-    var study = student.lessons().study();
+    var study = student.lab().viewModel().study();
     assertThat(lab.text("#lessonStanding")).isEqualTo(lab.onFx(() -> study.describe(topic)));
     assertThat(lab.isShown(".lesson-score .lesson-tick")).isFalse();
     student.press("#lessonContinue");
@@ -90,7 +90,7 @@ class StudyOnScreenTest {
     var text = "format: 1\nid: quiz\ntitle: Quiz\nminutes: 1\nidea: Sums.\nneeds: {nodes: 2}\n";
     var read = LessonFile.read(text + pages, "quiz.yaml", 1);
     var lesson = read.lesson().orElseThrow(() -> new AssertionError(read.problems()));
-    lab.run(() -> student.lessons().start(lesson));
+    lab.run(() -> student.lessons().opener().start(lesson));
   }
 
   /// Moves the mouse over the whole diagram, and returns the tips that it shows. JavaFX thread
@@ -141,7 +141,7 @@ class StudyOnScreenTest {
   @Test
   void continueLeadsFromTheSecondProblemToTheNextTopic() {
     var topic = Course.withId("merging").orElseThrow();
-    var practice = student.lessons().practice();
+    var practice = student.lab().viewModel().study().practice();
     lab.run(() -> lab.viewModel().work().add(new Fact(Fact.Kind.PASSED, topic.lesson())));
     var missed = new SavedProblem("a", "merge", "medium", "1", List.of(), true, true);
     lab.run(() -> lab.viewModel().work().add(missed));
@@ -158,7 +158,7 @@ class StudyOnScreenTest {
         }
       });
       student.press("#practice-check");
-      var standing = lab.onFx(() -> student.lessons().study().describe(topic));
+      var standing = lab.onFx(() -> student.lab().viewModel().study().describe(topic));
       assertThat(lab.text("#practiceDetail")).isEqualTo(standing);
       student.press("#practice-continue");
     }

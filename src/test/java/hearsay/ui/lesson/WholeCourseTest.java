@@ -63,7 +63,7 @@ class WholeCourseTest {
     var models = new HashMap<String, Future<RunReport>>();
     Course.LESSONS.forEach(id -> models.put(id, grader.submit(() -> model(id))));
     lab.run(() -> {
-      student.lessons().useSeed(SEED);
+      student.lessons().opener().assign(SEED, "");
       lab.viewModel().appearance().reducedMotionProperty().set(true);
     });
     var pages = student.openList();
@@ -136,7 +136,7 @@ class WholeCourseTest {
   private String listed(String id) {
     return lab.onFx(() -> {
       var entry = student.find(Student.entry(id));
-      var best = student.lessons().study().work().bestScore(id).orElseThrow();
+      var best = student.lab().viewModel().study().work().bestScore(id).orElseThrow();
       return entry.getStyleClass().contains("done")
           ? ScoreText.points(best.total(), best.total())
           : entry.getAccessibleText();

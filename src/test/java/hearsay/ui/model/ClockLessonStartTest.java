@@ -28,7 +28,7 @@ class ClockLessonStartTest {
     try (var lab = new PulsedLab()) {
       var lessons = lab.model().lessons();
 
-      lessons.start(ReleasedLessons.of(id));
+      lessons.opener().start(ReleasedLessons.of(id));
       lab.until(() ->
           lessons.viewProperty().get() instanceof View.Playing(_, var progress)
               && progress.phase() == Phase.READY);

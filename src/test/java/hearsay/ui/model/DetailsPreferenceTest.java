@@ -17,7 +17,7 @@ class DetailsPreferenceTest {
       var model = lab.model();
       var level = model.appearance().levelProperty();
       level.set(DetailLevel.EXPLORE);
-      model.lessons().open(Path.of("assets/lessons/which-rule.yaml"));
+      model.lessons().opener().open(Path.of("assets/lessons/which-rule.yaml"));
       lab.until(() -> model.presentation().hides(Concealed.SETUP));
       assertThat(level.get()).isEqualTo(DetailLevel.LECTURE);
 

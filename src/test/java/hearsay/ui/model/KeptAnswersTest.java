@@ -120,9 +120,9 @@ class KeptAnswersTest {
 
   private void watch() {
     var lab = played.lab();
-    lessons.practice().open(Topic.VECTOR, Difficulty.EASY, "1", 1);
+    model.study().practice().open(Topic.VECTOR, Difficulty.EASY, "1", 1);
     lab.pulse();
-    lessons.practice().watch();
+    model.study().practice().watch();
     lab.pulse();
     model.steps().next();
     lab.pulse();
@@ -133,8 +133,8 @@ class KeptAnswersTest {
     finish();
     var before = answers();
     watch();
-    lessons.practice().open();
-    lessons.practice().close();
+    model.study().practice().open();
+    model.study().practice().close();
     played.lab().pulse();
     assertThat(played.phase()).isEqualTo(Phase.FINISHED);
     assertThat(answers()).isEqualTo(before);
@@ -150,7 +150,7 @@ class KeptAnswersTest {
         .as("the problem's labels are shown")
         .isFalse();
     assertThat(model.gate().canAct()).isFalse();
-    lessons.practice().close();
+    model.study().practice().close();
     played.lab().pulse();
     assertThat(model.presentation().hides(Concealed.CONCLUSIONS)).isTrue();
     assertThat(model.cluster()).isSameAs(cluster);
@@ -164,7 +164,8 @@ class KeptAnswersTest {
     return List.of(
         named("close", it -> it.lessons().close()),
         named("all lessons", it -> it.lessons().choose()),
-        named("another lesson", it -> it.lessons().start(LessonDriver.builtIn("one-click"))),
+        named(
+            "another lesson", it -> it.lessons().opener().start(LessonDriver.builtIn("one-click"))),
         named("reset", it -> it.run().resetAll()),
         named("story", it -> TypedStory.open(it, "n1+1")),
         named("new cluster", it -> it.choice().startDefault()),
@@ -183,7 +184,7 @@ class KeptAnswersTest {
           played.lab().pulse();
           assertThat(prompt()).isEmpty();
           assertThat(mayQuit()).isTrue();
-          lessons.resume(key);
+          lessons.opener().resume(key);
         };
     answer(3, Phase.ASKING);
     lessons.toggle(); // unlocks the commands
@@ -250,9 +251,9 @@ class KeptAnswersTest {
     answer(99, Phase.ASKING);
     var before = answers();
     quitAndStart();
-    assertThat(lessons.attempts().files())
+    assertThat(lessons.opener().attempts().files())
         .containsExactly(new KeptFile(folder.resolve("small.yaml").toString(), "Small"));
-    then(lessons.study()::proceed, Phase.ASKING);
+    then(model.study()::proceed, Phase.ASKING);
     assertThat(page()).isEqualTo(2);
     assertThat(answers()).isEqualTo(before);
 
@@ -267,12 +268,13 @@ class KeptAnswersTest {
   @Test
   void continueReturnsToABundledLessonThatWasOnlyOpened() throws IOException {
     var id = Course.TOPICS.get(1).lesson();
-    lessons.resume(id);
+    lessons.opener().resume(id);
     played.lab().until(() -> lessons.key().equals(Optional.of(id)) && isWaitingForStudent());
     var lesson = played.view().lesson();
     quitAndStart();
-    assertThat(lessons.attempts().unfinishedTitle(id)).contains(lessons.text(lesson.title()));
-    lessons.study().proceed();
+    assertThat(lessons.opener().attempts().unfinishedTitle(id))
+        .contains(lessons.text(lesson.title()));
+    model.study().proceed();
     played.lab().until(this::isWaitingForStudent);
     assertThat(played.view().lesson()).isEqualTo(lesson);
     assertThat(page()).isOne();
@@ -284,7 +286,7 @@ class KeptAnswersTest {
     played.lab().pulse();
     played.open(LESSON.replace("steps:\n", "steps:\n  - say: {en: Read this.}\n"), Phase.READY);
     quitAndStart();
-    lessons.study().proceed();
+    model.study().proceed();
     played.lab().until(this::isWaitingForStudent);
     assertThat(page()).isOne();
   }
@@ -296,15 +298,15 @@ class KeptAnswersTest {
 
   @Test
   void finishedHomeworkWritesTheSameFileInALaterWindow() throws IOException {
-    lessons.assign(4, "Ada");
-    then(() -> lessons.open(folder.resolve("small.yaml")), Phase.ASKING);
+    lessons.opener().assign(4, "Ada");
+    then(() -> lessons.opener().open(folder.resolve("small.yaml")), Phase.ASKING);
     lessons.answer().reasonProperty().set("Çünkü \"so\"");
     finish();
     var before = savedFile();
     quitAndStart();
     played.open(LESSON, Phase.FINISHED);
     assertThat(savedFile()).isEqualTo(before).contains("Seed: 4 (--seed Ada)", "Çünkü");
-    then(lessons::restart, Phase.ASKING);
+    then(lessons.opener()::restart, Phase.ASKING);
     assertThat(answers().seed()).isEqualTo(4);
   }
 
@@ -321,14 +323,14 @@ class KeptAnswersTest {
 
   private void launchWithSeed(long seed, Phase phase) throws IOException {
     quitAndStart();
-    lessons.assign(seed, "student " + seed);
+    lessons.opener().assign(seed, "student " + seed);
     launch(seed, phase);
   }
 
   private void launch(long seed, Phase phase) {
     var file = folder.resolve("small.yaml");
     var lesson = LessonFile.read(file, seed).lesson().orElseThrow();
-    then(() -> lessons.play(lesson, file, seed), phase);
+    then(() -> lessons.opener().play(lesson, file, seed), phase);
   }
 
   @Test
@@ -346,13 +348,13 @@ class KeptAnswersTest {
     var first = variant();
     finish();
     quitAndStart();
-    then(() -> lessons.resume(key), Phase.FINISHED);
-    then(lessons::restart, Phase.ASKING);
+    then(() -> lessons.opener().resume(key), Phase.FINISHED);
+    then(lessons.opener()::restart, Phase.ASKING);
     assertThat(variant()).isEqualTo(after(first));
     assertThat(page()).isOne();
     for (int attempt = 0; attempt < 3; attempt++) {
       var before = variant();
-      then(lessons::restart, Phase.ASKING);
+      then(lessons.opener()::restart, Phase.ASKING);
       assertThat(variant()).isEqualTo(after(before));
     }
   }
@@ -362,19 +364,19 @@ class KeptAnswersTest {
     var key = lessons.key().orElseThrow();
     finish();
     var homework = answers();
-    then(lessons::restart, Phase.ASKING);
+    then(lessons.opener()::restart, Phase.ASKING);
     lessons.skip();
     played.lab().until(() -> page() == 2 && played.phase() == Phase.ASKING);
     quitAndStart();
-    then(() -> lessons.resume(key), Phase.FINISHED);
+    then(() -> lessons.opener().resume(key), Phase.FINISHED);
     assertThat(answers()).isEqualTo(homework);
 
-    then(lessons::restart, Phase.ASKING);
+    then(lessons.opener()::restart, Phase.ASKING);
     answer(3, Phase.ASKING);
     answer(7, Phase.FINISHED);
     var retaken = answers();
     quitAndStart();
-    then(() -> lessons.resume(key), Phase.FINISHED);
+    then(() -> lessons.opener().resume(key), Phase.FINISHED);
     assertThat(answers()).isEqualTo(retaken).isNotEqualTo(homework);
   }
 
@@ -386,8 +388,8 @@ class KeptAnswersTest {
     played.open(LESSON.replace("Second.", "Secondly."), Phase.FINISHED);
     assertThat(answers().pages()).isEqualTo(before);
     assertThat(played.view().lesson().pages().getLast().text().in("en")).isEqualTo("Secondly.");
-    assertThat(lessons.study().progress("").attempts()).hasSize(1);
-    assertThat(lessons.attempts().atEarlierVersions()).isEmpty();
+    assertThat(model.study().progress("").attempts()).hasSize(1);
+    assertThat(lessons.opener().attempts().atEarlierVersions()).isEmpty();
   }
 
   @Test
@@ -400,15 +402,18 @@ class KeptAnswersTest {
     then(model.notices().shown().getLast().action(), Phase.FINISHED);
     assertThat(answers()).isEqualTo(homework);
 
-    then(lessons::restart, Phase.ASKING);
+    then(lessons.opener()::restart, Phase.ASKING);
     answer(5, Phase.ASKING);
     quitAndStart();
-    assertThat(lessons.study().progress("").attempts())
+    assertThat(model.study().progress("").attempts())
         .extracting(SavedProgress.Attempt::answers)
         .contains(homework)
         .hasSize(2);
     then(
-        () -> lessons.openEarlier(lessons.attempts().atEarlierVersions().getFirst()),
+        () ->
+            lessons
+                .opener()
+                .openEarlier(lessons.opener().attempts().atEarlierVersions().getFirst()),
         Phase.FINISHED);
     assertThat(answers()).isEqualTo(homework);
 
@@ -429,7 +434,7 @@ class KeptAnswersTest {
     played.write(LESSON);
     played.lab().until(() -> isWaitingForStudent() && played.view().lesson().pages().size() == 2);
     quitAndStart();
-    assertThat(lessons.study().progress("").attempts())
+    assertThat(model.study().progress("").attempts())
         .extracting(SavedProgress.Attempt::answers)
         .contains(homework);
   }
@@ -457,12 +462,12 @@ class KeptAnswersTest {
   void continueReturnsToALessonFromTheCommandLine() throws IOException {
     forget();
     quitAndStart();
-    assertThat(lessons.study().isUnderWay()).isFalse();
+    assertThat(model.study().isUnderWay()).isFalse();
     launch(5, Phase.ASKING);
     answer(3, Phase.ASKING);
     quitAndStart();
-    assertThat(lessons.study().isUnderWay()).isTrue();
-    then(lessons.study()::proceed, Phase.ASKING);
+    assertThat(model.study().isUnderWay()).isTrue();
+    then(model.study()::proceed, Phase.ASKING);
     assertThat(page()).isEqualTo(2);
   }
 
@@ -521,7 +526,7 @@ class KeptAnswersTest {
     start();
     model.progressFiles().load(copy).run();
     quitAndStart();
-    then(lessons.study()::proceed, Phase.ASKING);
+    then(model.study()::proceed, Phase.ASKING);
     assertThat(answers()).isEqualTo(homework);
   }
 
@@ -531,9 +536,9 @@ class KeptAnswersTest {
     quitAndStart();
     var file = folder.resolve("small.yaml");
     Files.delete(file);
-    lessons.study().proceed();
+    model.study().proceed();
     played.lab().pulse();
-    assertThat(lessons.study().planProperty().get().next()).isInstanceOf(Next.InTopic.class);
+    assertThat(model.study().planProperty().get().next()).isInstanceOf(Next.InTopic.class);
     assertThat(model.notices().shown())
         .extracting(Notice::text)
         .startsWith(Texts.of(Lessons.class).get("lesson.gone", file));
@@ -550,7 +555,7 @@ class KeptAnswersTest {
     played.lab().pulse();
     played.open(LESSON.replace("id: small", "id: " + id), Phase.ASKING);
     answer(3, Phase.ASKING);
-    assertThat(lessons.attempts().unfinishedTitle(id)).isEmpty();
+    assertThat(lessons.opener().attempts().unfinishedTitle(id)).isEmpty();
     answer(7, Phase.FINISHED);
     assertThat(model.work().get().bestScore(id)).isEmpty();
     assertThat(model.work().get().hasPassed(id)).isFalse();
@@ -596,7 +601,7 @@ class KeptAnswersTest {
     var read = LessonFile.read(quiz.replace("id: small", "id: " + id), "quiz.yaml", 1);
     assertThat(read.problems()).noneMatch(Problem::isFatal);
     var before = model.work().get().attempts().toList();
-    then(() -> lessons.start(read.lesson().orElseThrow()), Phase.ASKING);
+    then(() -> lessons.opener().start(read.lesson().orElseThrow()), Phase.ASKING);
     lessons.skip();
     played.lab().until(() -> page() == 2 && played.phase() == Phase.ASKING);
     lessons.askClass();
@@ -609,8 +614,8 @@ class KeptAnswersTest {
 
   @Test
   void forgettingLeavesNothingOfTheStudent() throws IOException {
-    lessons.assign(4, "Ada");
-    then(() -> lessons.open(folder.resolve("small.yaml")), Phase.ASKING);
+    lessons.opener().assign(4, "Ada");
+    then(() -> lessons.opener().open(folder.resolve("small.yaml")), Phase.ASKING);
     lessons.answer().reasonProperty().set("Ada thinks so");
     answer(3, Phase.ASKING);
     lessons.handIn().studentProperty().set("Ada");
@@ -634,7 +639,7 @@ class KeptAnswersTest {
   }
 
   private void forget() {
-    lessons.study().askToForget();
+    model.study().askToForget();
     model.gate().confirmation().confirm();
     played.lab().until(() -> !model.work().hasJob());
     assertThat(model.work().get().entries()).isEmpty();

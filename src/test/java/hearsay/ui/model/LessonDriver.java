@@ -40,7 +40,7 @@ public final class LessonDriver implements AutoCloseable {
     model = lab.model();
     lessons = model.lessons();
     var fast = lesson.setup().withHopNanos(HOP_NANOS);
-    lessons.start(lesson.with(fast, lesson.pages()));
+    lessons.opener().start(lesson.with(fast, lesson.pages()));
     until(lessons::isPlaying);
   }
 

@@ -34,14 +34,14 @@ class LessonExitTest {
         named(
             "close while restarting",
             user -> {
-              user.lessons.restart();
+              user.lessons.opener().restart();
               user.lessons.close();
             }),
         named(
             "through a second lesson",
             user -> {
               user.lessons.choose();
-              user.lessons.start(LessonDriver.builtIn("dead-link"));
+              user.lessons.opener().start(LessonDriver.builtIn("dead-link"));
               user.until(user.lessons::isPlaying);
               user.lessons.close();
             }));
@@ -57,7 +57,7 @@ class LessonExitTest {
 
       user.model.cluster().setConsistency(Consistency.MAJORITY);
       user.lab.pulse();
-      user.lessons.start(LessonDriver.builtIn("one-click"));
+      user.lessons.opener().start(LessonDriver.builtIn("one-click"));
       user.until(user.lessons::isPlaying);
       assertThat(user.model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
 

@@ -33,7 +33,7 @@ class LessonStartTest {
   @Tag("long")
   void itBeginsInALabOfAnySizeAndRule(int nodes, Rule rule) throws IOException {
     try (var lab = new PulsedLab(new ClusterSettings(nodes, rule, Topology.MESH, 0, 1))) {
-      lab.model().lessons().start(RING);
+      lab.model().lessons().opener().start(RING);
 
       assertBegins(lab, RING);
     }
@@ -45,7 +45,7 @@ class LessonStartTest {
       lab.model().timeline().toStart();
       lab.pulse();
 
-      lab.model().lessons().start(RING);
+      lab.model().lessons().opener().start(RING);
 
       assertBegins(lab, RING);
     }
@@ -57,7 +57,7 @@ class LessonStartTest {
       var sight = lab.model().appearance().viewportProperty();
       sight.set(GraphViewport.ALL.zoomed(3, 0, 0));
 
-      lab.model().lessons().start(RING);
+      lab.model().lessons().opener().start(RING);
 
       assertBegins(lab, RING);
       assertThat(sight.get()).isEqualTo(GraphViewport.ALL);
@@ -72,7 +72,7 @@ class LessonStartTest {
       lab.model().sessions().show(new Session(journal, List.of(), Map.of(), 0), "yesterday");
       lab.pulse();
 
-      lab.model().lessons().start(RING);
+      lab.model().lessons().opener().start(RING);
 
       assertBegins(lab, RING);
     }
@@ -81,8 +81,8 @@ class LessonStartTest {
   @Test
   void ofTwoThatWereAskedForAtOnceTheLastBeginsOnItsOwnNodes() throws IOException {
     try (var lab = new PulsedLab()) {
-      lab.model().lessons().start(PART_ZERO);
-      lab.model().lessons().start(RING);
+      lab.model().lessons().opener().start(PART_ZERO);
+      lab.model().lessons().opener().start(RING);
 
       assertBegins(lab, RING);
     }

@@ -81,12 +81,12 @@ class OpenLectureTest {
         lab.until(() -> model.twin().engine().isPresent());
       }
       case LESSON -> {
-        model.lessons().startBuiltIn("cant-have-it-all");
+        model.lessons().opener().resume("cant-have-it-all");
         lab.until(model.lessons()::isPlaying);
       }
       case PRACTICE -> {
-        model.lessons().practice().open();
-        lab.until(() -> model.lessons().practice().attemptProperty().get() != null);
+        model.study().practice().open();
+        lab.until(() -> model.study().practice().attemptProperty().get() != null);
       }
       case RULE_FILE -> {
         model

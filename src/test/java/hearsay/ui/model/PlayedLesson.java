@@ -38,7 +38,7 @@ public final class PlayedLesson implements AutoCloseable {
   ///
   /// @param phase in which that page waits for people
   public void open(String text, Phase phase) throws IOException {
-    lessons().open(write(text));
+    lessons().opener().open(write(text));
     until(phase);
   }
 

@@ -29,7 +29,7 @@ class PracticePlaybackTest {
   PracticePlaybackTest() throws IOException {
     lab = new PulsedLab();
     model = lab.model();
-    practice = model.lessons().practice();
+    practice = model.study().practice();
   }
 
   @AfterEach

@@ -34,8 +34,8 @@ class QueuedFileTasksTest {
   void theLastRequestedLessonIsPlayed() throws IOException {
     try (var lab = new PulsedLab()) {
       var lessons = lab.model().lessons();
-      lessons.open(Path.of("assets/lessons/dead-link.yaml"));
-      lessons.open(Path.of("assets/lessons/which-rule.yaml"));
+      lessons.opener().open(Path.of("assets/lessons/dead-link.yaml"));
+      lessons.opener().open(Path.of("assets/lessons/which-rule.yaml"));
 
       lab.until(() ->
           lessons.viewProperty().get() instanceof Lessons.View.Playing(var lesson, _)

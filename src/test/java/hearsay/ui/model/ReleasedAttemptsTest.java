@@ -51,7 +51,7 @@ class ReleasedAttemptsTest {
       try (var lab = new PulsedLab(ClusterSettings.of(1).withHost(host), settings)) {
         var lessons = lab.model().lessons();
         lab.model().work().openAndRead(file.openWork());
-        lessons.resume(id);
+        lessons.opener().resume(id);
         awaitLesson(lab, host);
         for (var notice : List.copyOf(lab.model().notices().shown())) {
           notice.action().run(); // the lesson has changed in more than its words
@@ -64,7 +64,7 @@ class ReleasedAttemptsTest {
             .map(SavedAnswers.Work::answer)
             .filteredOn(answer -> !answer.isEmpty())
             .containsExactlyInAnyOrderElementsOf(List.of(answers.split(" ")));
-        assertThat(lessons.study().planProperty().get().topics())
+        assertThat(lab.model().study().planProperty().get().topics())
             .filteredOn(Standing::isReady)
             .map(standing -> standing.topic().lesson())
             .containsExactly("one-click", "two-at-once", "merge-maximum", "crash-and-recover");

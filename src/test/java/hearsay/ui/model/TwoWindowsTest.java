@@ -140,7 +140,7 @@ class TwoWindowsTest {
     /// Returns the answers that this window would hand in, and those to problems.
     List<String> stored() {
       return Stream.concat(
-              lessons.study().progress("").attempts().stream()
+              model.study().progress("").attempts().stream()
                   .flatMap(it -> it.answers().pages().values().stream())
                   .map(SavedAnswers.Work::reason),
               model.work().get().problems().flatMap(it -> it.answers().stream()))
@@ -187,7 +187,7 @@ class TwoWindowsTest {
       case 5, 6, 7 -> isFull = false;
       case 8 -> editLesson();
       case 9 -> window.model.work().refresh();
-      case 10 -> window.lessons.open(lesson());
+      case 10 -> window.lessons.opener().open(lesson());
       case 11 -> practise(window);
       default -> {
         toQuestion(window);
@@ -213,9 +213,9 @@ class TwoWindowsTest {
   private void toQuestion(Window window) {
     while (window.phase() != Phase.ASKING) {
       if (window.phase() == null) {
-        window.lessons.open(lesson());
+        window.lessons.opener().open(lesson());
       } else if (window.phase() == Phase.FINISHED) {
-        window.lessons.restart();
+        window.lessons.opener().restart();
       } else {
         window.lessons.next();
       }
@@ -233,7 +233,7 @@ class TwoWindowsTest {
   }
 
   private void practise(Window window) {
-    var practice = window.lessons.practice();
+    var practice = window.model.study().practice();
     window.lessons.close();
     practice.open(Topic.LAMPORT);
     practice.another();

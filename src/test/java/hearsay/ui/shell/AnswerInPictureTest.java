@@ -48,7 +48,7 @@ class AnswerInPictureTest {
   @BeforeEach
   void play() throws IOException {
     var file = Files.writeString(directory.resolve("pointing.yaml"), LESSON);
-    lab.run(() -> lab.viewModel().lessons().open(file));
+    lab.run(() -> lab.viewModel().lessons().opener().open(file));
     untilAsked(0);
   }
 

@@ -33,10 +33,12 @@ class ClockLessonOnScreenTest {
     var labels = lab.viewModel().panes().diagramLabelsProperty();
     lab.run(() -> labels.set(EventLabels.STATE));
     lab.run(() ->
-        lessons.start(
-            LessonFile.read(LESSON + "\nshow: space-time\n", "small.yaml", 1)
-                .lesson()
-                .orElseThrow()));
+        lessons
+            .opener()
+            .start(
+                LessonFile.read(LESSON + "\nshow: space-time\n", "small.yaml", 1)
+                    .lesson()
+                    .orElseThrow()));
     lab.until(() ->
         lessons.viewProperty().get() instanceof View.Playing(_, var at)
             && at.phase() == Phase.ASKING);

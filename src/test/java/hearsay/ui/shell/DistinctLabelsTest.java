@@ -49,7 +49,7 @@ class DistinctLabelsTest {
     check("switch prompt", () -> choice.askFor(Rule.OR_SET));
     check("stop prompt", choice::askToEndTwin);
     check("lesson list", model.lessons()::choose);
-    lab.run(() -> model.lessons().startBuiltIn("one-click"));
+    lab.run(() -> model.lessons().opener().resume("one-click"));
     lab.until(() -> model.lessons().viewProperty().get() instanceof Lessons.View.Playing);
     check("lesson", () -> {});
     check("lesson prompt", model.run()::startOver);

@@ -34,7 +34,7 @@ class EarlyAnswerTest {
                       KeyEvent.KEY_PRESSED, "", "a", KeyCode.A, false, false, false, false));
             }
           });
-      lessons.start(ReleasedLessons.of("stale-read"));
+      lessons.opener().start(ReleasedLessons.of("stale-read"));
     });
 
     lab.until(() -> {

@@ -70,7 +70,7 @@ class EveryActionTest {
   @Test
   void lessonDisablesTheControlsThatItLocks() {
     var lockable = List.of("#partition", "#rule", "#consistency", "#healAll");
-    lab.run(() -> lab.viewModel().lessons().startBuiltIn("one-click"));
+    lab.run(() -> lab.viewModel().lessons().opener().resume("one-click"));
     lab.until(() -> lab.viewModel().lessons().viewProperty().get() instanceof Lessons.View.Playing);
     settle();
     lab.onFx(lab.viewModel()::cluster).linkEditor().partition(List.of(Set.of("n1")));

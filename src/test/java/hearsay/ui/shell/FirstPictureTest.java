@@ -69,7 +69,7 @@ class FirstPictureTest {
               ask: {form: link, answer: "link(n1, n2)", reveal: {say: {en: So.}}}
             """);
     var file = Files.writeString(directory.resolve("link.yaml"), lesson);
-    lab.run(() -> lab.viewModel().lessons().open(file));
+    lab.run(() -> lab.viewModel().lessons().opener().open(file));
     lab.until(() -> lab.isShown("#lessonCommit"));
     lab.click(lab.middle(new Link("n1", "n2")));
     lab.until(() -> lab.isShown(".answer-link"));

@@ -201,7 +201,7 @@ class LessonOnScreenTest {
   private void start(String steps) {
     var text = SmallLesson.of("rule: pn, nodes: 5, topology: mesh, hop: 0 ms", steps);
     var lesson = LessonFile.read(text, "small.yaml", 0).lesson().orElseThrow();
-    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.run(() -> lab.viewModel().lessons().opener().start(lesson));
     lab.until(() -> isPlaying(lesson.id()));
   }
 
@@ -241,7 +241,7 @@ class LessonOnScreenTest {
   @Test
   void theTeachersNotesHaveAWindowOfTheirOwnThatClosesWithTheLabs() {
     var lesson = LessonLibrary.open().find("one-click", 1).orElseThrow().lesson().orElseThrow();
-    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.run(() -> lab.viewModel().lessons().opener().start(lesson));
     untilPhase(Phase.READY);
 
     var main = lab.node("#lessonPane").getScene().getWindow();

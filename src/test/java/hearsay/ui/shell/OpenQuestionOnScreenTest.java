@@ -51,7 +51,7 @@ class OpenQuestionOnScreenTest {
   @BeforeEach
   void showFirstPage() {
     var lesson = LessonFile.read(LESSON, "small.yaml", 1).lesson().orElseThrow();
-    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.run(() -> lab.viewModel().lessons().opener().start(lesson));
     untilPhase(Phase.READY);
     lab.until(() -> lab.text("#clockHeadline").equals(SPACETIME.text("clock.hint")));
   }

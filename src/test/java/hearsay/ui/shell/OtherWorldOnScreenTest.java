@@ -116,7 +116,7 @@ class OtherWorldOnScreenTest {
   }
 
   private void answerWrongly(Path file) {
-    lab.run(() -> lab.viewModel().lessons().open(file));
+    lab.run(() -> lab.viewModel().lessons().opener().open(file));
     until(Phase.ASKING);
     lab.run(() -> lab.viewModel().lessons().answer().press(1));
     lab.click("#lessonCommit");

@@ -34,7 +34,7 @@ class PracticeOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen().on(Desktop::ofSystem);
 
   private Practice practice() {
-    return lab.viewModel().lessons().practice();
+    return lab.viewModel().study().practice();
   }
 
   private void open() {
@@ -210,7 +210,7 @@ class PracticeOnScreenTest {
             """);
     var file = Files.writeString(folder.resolve("small.yaml"), lesson + "show: space-time\n");
     var lessons = lab.viewModel().lessons();
-    lab.run(() -> lessons.open(file));
+    lab.run(() -> lessons.opener().open(file));
     lab.click("#lessonNext");
     lab.until(() -> lab.isShown("#box-3"));
     assertThat(typed("#box-1")).as("shown on the page before").isEqualTo("1");

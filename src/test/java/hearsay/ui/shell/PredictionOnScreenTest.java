@@ -52,7 +52,7 @@ class PredictionOnScreenTest {
 
   private void play(Path directory, String lesson) throws IOException {
     var file = Files.writeString(directory.resolve("small.yaml"), lesson);
-    lab.run(() -> lab.viewModel().lessons().open(file));
+    lab.run(() -> lab.viewModel().lessons().opener().open(file));
     untilAsked();
   }
 
@@ -62,7 +62,7 @@ class PredictionOnScreenTest {
     lab.robot().type(KeyCode.B);
     assertThat(lab.isShown(".blank")).as("outside full screen").isFalse();
     lab.robot().type(KeyCode.ESCAPE); // closes the bookmark field that B opened
-    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.run(() -> lab.viewModel().lessons().opener().start(lesson));
     untilAsked();
 
     lab.robot().type(KeyCode.B, KeyCode.DIGIT1);

@@ -105,7 +105,7 @@ class QuestionCardTest {
 
   @Test
   void practiceStaysOpenBehindTheCardEvenIfEscapeIsHeld() {
-    lab.run(() -> lab.viewModel().lessons().practice().open(Topic.values()[0]));
+    lab.run(() -> lab.viewModel().study().practice().open(Topic.values()[0]));
     lab.until(() -> lab.isShown("#practice-check") && !lab.node("#practice-check").isDisabled());
     var before = lab.onFx(this::focusOwner);
     ask();

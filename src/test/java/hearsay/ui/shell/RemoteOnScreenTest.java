@@ -192,7 +192,7 @@ class RemoteOnScreenTest {
   private void start(String steps, Phase first) {
     var text = SmallLesson.of("rule: pn, nodes: 5, topology: mesh, hop: 0 ms", steps);
     var lesson = LessonFile.read(text, "small.yaml", 0).lesson().orElseThrow();
-    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.run(() -> lab.viewModel().lessons().opener().start(lesson));
     untilProgress(progress -> progress.phase() == first);
   }
 

@@ -148,7 +148,7 @@ class RightToLeftOnScreenTest {
     var read = LessonFile.read(file, "short.yaml", 1);
     assertThat(read.problems()).isEmpty();
     hall.run(() -> {
-      hall.model().lessons().start(read.lesson().orElseThrow());
+      hall.model().lessons().opener().start(read.lesson().orElseThrow());
       hall.settle();
 
       check(hall.root());

@@ -85,7 +85,7 @@ class StageOnScreenTest {
     var model = lab.viewModel();
     var lesson = LessonLibrary.open().find("dead-link", 1).orElseThrow().lesson().orElseThrow();
     show(StageView.BOTH);
-    lab.run(() -> model.lessons().start(lesson));
+    lab.run(() -> model.lessons().opener().start(lesson));
     lab.until(
         () -> model.presentation().hides(Concealed.CONCLUSIONS) && !lab.isShown(".diagram-area"));
 

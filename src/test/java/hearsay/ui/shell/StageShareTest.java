@@ -92,7 +92,7 @@ class StageShareTest {
   void aLessonLeavesTheStageItsShare(String id) {
     var lessons = lab.viewModel().lessons();
     var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
-    lab.run(() -> lessons.start(lesson));
+    lab.run(() -> lessons.opener().start(lesson));
     lab.until(() -> lessons.isPlaying() && lab.isShown("#lessonPane"));
 
     measure();

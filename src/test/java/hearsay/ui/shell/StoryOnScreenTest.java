@@ -133,7 +133,7 @@ class StoryOnScreenTest {
 
   @Test
   void challengeCanBeTriedAgain() {
-    lab.run(() -> lab.viewModel().lessons().startBuiltIn("effect-before-cause"));
+    lab.run(() -> lab.viewModel().lessons().opener().resume("effect-before-cause"));
     lab.until(() -> lab.isShown("#stepRetry"));
     clickOnCard("plus", "n1");
     untilSteps(1);

@@ -76,7 +76,7 @@ class ToolbarTest {
 
   @Test
   void editStoryIsListedButDisabledDuringALesson() {
-    lab.run(() -> lab.viewModel().lessons().startBuiltIn("one-click"));
+    lab.run(() -> lab.viewModel().lessons().opener().resume("one-click"));
     lab.until(lab.viewModel().lessons()::isPlaying);
 
     var items =
@@ -174,7 +174,7 @@ class ToolbarTest {
   @Test
   void controlsThatALessonHidFitWhenTheyReturn() {
     var model = lab.viewModel();
-    lab.run(() -> model.lessons().startBuiltIn("one-click"));
+    lab.run(() -> model.lessons().opener().resume("one-click"));
     lab.until(() -> model.lessons().isPlaying() && !lab.isShown("#rule"));
     settle();
     lab.run(() -> lab.stage().setWidth(1024));
@@ -249,7 +249,7 @@ class ToolbarTest {
     lab.click("#stageDiagram");
 
     var hunt = LessonLibrary.open().find("which-rule", 1).orElseThrow().lesson().orElseThrow();
-    lab.run(() -> lab.viewModel().lessons().start(hunt));
+    lab.run(() -> lab.viewModel().lessons().opener().start(hunt));
 
     lab.until(() -> lab.node("#stageDiagram").isDisabled());
     lab.robot().type(KeyCode.F);
@@ -299,7 +299,7 @@ class ToolbarTest {
     enter("waiting", () -> model.operations().operate("n1", 1), check);
     enter("history", model.steps()::back, check);
     enter("story", () -> assertThat(TypedStory.open(model, "n1+1>m1 m1>n2")).isEmpty(), check);
-    lab.run(() -> model.lessons().startBuiltIn("one-click"));
+    lab.run(() -> model.lessons().opener().resume("one-click"));
     lab.until(model.lessons()::isPlaying); // loading its file does not make the model busy
     enter("lesson", () -> {}, check);
   }

@@ -39,7 +39,7 @@ class UnsavedLayoutTest {
     var file = new SettingsFile(directory.resolve("settings.json"));
     var saver = saver(file);
 
-    lab.run(() -> lab.viewModel().lessons().start(lesson));
+    lab.run(() -> lab.viewModel().lessons().opener().start(lesson));
     lab.until(() -> lab.isShown("#diagram"));
     lab.run(saver::close);
 

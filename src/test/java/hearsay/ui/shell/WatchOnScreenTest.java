@@ -40,7 +40,7 @@ class WatchOnScreenTest {
   }
 
   private Study study() {
-    return lab.viewModel().lessons().study();
+    return lab.viewModel().study();
   }
 
   private void watch(CourseTopic topic) {

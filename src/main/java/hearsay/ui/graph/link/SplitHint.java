@@ -6,8 +6,8 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.style.Styles;
-import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.narration.FirstHints;
+import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.StageView;
 import java.util.Collection;
 import java.util.Comparator;
@@ -44,7 +44,8 @@ public final class SplitHint {
   private static final Duration DRAWN = Duration.seconds(1.2);
   private static final Duration SHOWN = Duration.seconds(6);
 
-  private final LabViewModel model;
+  private final Appearance appearance;
+  private final BooleanSupplier isWanted;
   private final Region graph;
   private final Supplier<CardPlan> plan;
   private final BooleanSupplier areCardsMoving;
@@ -57,8 +58,14 @@ public final class SplitHint {
   private Subscription listeners;
 
   public SplitHint(
-      LabViewModel model, Region graph, Supplier<CardPlan> plan, BooleanSupplier areCardsMoving) {
-    this.model = model;
+      FirstHints hints,
+      Appearance appearance,
+      BooleanSupplier isWanted,
+      Region graph,
+      Supplier<CardPlan> plan,
+      BooleanSupplier areCardsMoving) {
+    this.appearance = appearance;
+    this.isWanted = isWanted;
     this.graph = graph;
     this.plan = plan;
     this.areCardsMoving = areCardsMoving;
@@ -79,8 +86,7 @@ public final class SplitHint {
     EventHandler<MouseEvent> dragged = _ -> end();
     graph.addEventFilter(MouseEvent.DRAG_DETECTED, dragged);
     listeners =
-        model
-            .hints()
+        hints
             .splitDueProperty()
             .subscribe(this::follow)
             .and(() -> graph.removeEventFilter(MouseEvent.DRAG_DETECTED, dragged));
@@ -106,9 +112,8 @@ public final class SplitHint {
     if (scene == null
         || scene.getWindow() == null
         || !scene.getWindow().isShowing()
-        || !model.wantsHints()
-        || model.appearance().stageProperty().get() == StageView.INSIDE
-        || !model.snapshotProperty().get().cutLinks().isEmpty()) {
+        || !isWanted.getAsBoolean()
+        || appearance.stageProperty().get() == StageView.INSIDE) {
       return;
     }
     if (areCardsMoving.getAsBoolean()) {
@@ -146,7 +151,7 @@ public final class SplitHint {
   }
 
   private void draw(Segment path) {
-    var isStill = model.appearance().reducedMotionProperty().get();
+    var isStill = appearance.reducedMotionProperty().get();
     var head = isStill ? path.end() : path.start();
     stroke.setStartX(path.start().x());
     stroke.setStartY(path.start().y());
@@ -173,7 +178,7 @@ public final class SplitHint {
             listeners,
             graph.widthProperty().subscribe(this::end),
             graph.heightProperty().subscribe(this::end),
-            model.appearance().viewportProperty().subscribe(this::end),
+            appearance.viewportProperty().subscribe(this::end),
             () -> scene.removeEventFilter(MouseEvent.MOUSE_PRESSED, pressed),
             () -> scene.removeEventFilter(KeyEvent.KEY_PRESSED, pressed));
   }

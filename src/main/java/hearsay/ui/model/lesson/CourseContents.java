@@ -1,11 +1,22 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.base.text.Texts;
+import hearsay.story.FileKind;
+import hearsay.story.StoryException;
+import hearsay.story.StoryFile;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
+import hearsay.teach.lesson.file.LessonLibrary;
+import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.UserActivity;
+import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.work.StudentWork;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -16,6 +27,8 @@ import javafx.collections.ObservableList;
 /// View model of the course panel: its selected tab, and what it and the search list. Application
 /// thread only.
 public final class CourseContents {
+  private static final Texts TEXTS = Texts.of(CourseContents.class);
+
   public static final int PRESENT_TAB = 0;
   public static final int STUDY_TAB = 1;
 
@@ -23,7 +36,8 @@ public final class CourseContents {
   private static final List<String> TABS = List.of("present", "study");
 
   private final UserActivity activity;
-  private final LessonLoader loader;
+  private final Notices notices;
+  private final BackgroundWork reading = new BackgroundWork();
   private final IntegerProperty tab = new SimpleIntegerProperty(PRESENT_TAB);
   private final LazyList<LectureScene> scenes;
   private final LazyList<Lesson> lessons;
@@ -31,11 +45,11 @@ public final class CourseContents {
   private final ReadOnlyObjectWrapper<Map<Path, String>> titles =
       new ReadOnlyObjectWrapper<>(Map.of());
 
-  CourseContents(UserActivity activity, StudentWork work, LessonLoader loader) {
+  public CourseContents(UserActivity activity, StudentWork work, Notices notices) {
     this.activity = activity;
-    this.loader = loader;
-    scenes = new LazyList<>(loader::loadScenes);
-    lessons = new LazyList<>(loader::loadBuiltIn);
+    this.notices = notices;
+    scenes = new LazyList<>(found -> read(LectureScene::readAll, found));
+    lessons = new LazyList<>(found -> read(CourseContents::readLessons, found));
     tab.set(Math.max(PRESENT_TAB, TABS.indexOf(activity.courseTabProperty().get())));
     tab.subscribe((_, now) -> activity.courseTabProperty().set(TABS.get(now.intValue())));
     work.property()
@@ -75,7 +89,8 @@ public final class CourseContents {
   /// Reads what the *Present* tab lists, in the background.
   void load() {
     loadScenes(_ -> {});
-    loader.loadTitles(List.copyOf(recentFiles()), titles::set);
+    var files = List.copyOf(recentFiles());
+    read(() -> readTitles(files), titles::set);
   }
 
   /// The titles of those [#recentFiles] that have one.
@@ -85,5 +100,44 @@ public final class CourseContents {
 
   public ObservableList<Path> recentFiles() {
     return activity.recentFiles();
+  }
+
+  private static List<Lesson> readLessons() {
+    var library = LessonLibrary.open();
+    return Course.LESSONS.stream()
+        .flatMap(id -> library.find(id, 0).stream())
+        .flatMap(read -> read.lesson().stream())
+        .toList();
+  }
+
+  /// Reads the `title:` of those files that are lectures and have one.
+  private static Map<Path, String> readTitles(List<Path> files) {
+    var titles = new HashMap<Path, String>();
+    for (var file : files) {
+      try {
+        if (FileKind.of(file) == FileKind.STORY) {
+          titles.put(file, StoryFile.read(file).title());
+        }
+      } catch (IOException | StoryException _) {
+        // Opening the file will report this.
+      }
+    }
+    titles.values().removeIf(String::isEmpty);
+    return Map.copyOf(titles);
+  }
+
+  /// Reads in the background, and passes the result to `found` on a later frame.
+  private <T> void read(Callable<T> reader, Consumer<T> found) {
+    reading.add(
+        TEXTS.get("lessons.reading"),
+        _ -> {
+          var result = reader.call();
+          return () -> found.accept(result);
+        },
+        failure -> notices.add(LessonLoader.failed(failure)));
+  }
+
+  void onFrame() {
+    reading.onFrame();
   }
 }

@@ -4,10 +4,6 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
-import hearsay.story.FileKind;
-import hearsay.story.StoryException;
-import hearsay.story.StoryFile;
-import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.LessonLibrary;
@@ -18,12 +14,10 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.work.SavedAttempt;
 import hearsay.ui.model.work.SavedAttempt.Seed;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,10 +42,6 @@ final class LessonLoader {
   }
 
   private final BackgroundWork reading = new BackgroundWork();
-
-  /// A queue of its own, so that opening a lesson does not wait for a list.
-  private final BackgroundWork listing = new BackgroundWork();
-
   private final RunController run;
   private final Consumer<Notice> onError;
 
@@ -102,7 +92,7 @@ final class LessonLoader {
         TEXTS.get("lessons.reading"),
         task,
         failure -> {
-          failed(failure);
+          onError.accept(failed(failure));
           otherwise.run();
         });
     reading.keepOrder(run);
@@ -136,67 +126,12 @@ final class LessonLoader {
         .map(first -> Notice.warning(TEXTS.phrase("lessons.problem", first), more));
   }
 
-  /// Reads one variant of each bundled lesson, and passes them to `found` on a later frame.
-  void loadBuiltIn(Consumer<List<Lesson>> found) {
-    listing.add(
-        TEXTS.get("lessons.reading"),
-        _ -> {
-          var library = LessonLibrary.open();
-          var lessons =
-              Course.LESSONS.stream()
-                  .flatMap(id -> library.find(id, 0).stream())
-                  .flatMap(read -> read.lesson().stream())
-                  .toList();
-          return () -> found.accept(lessons);
-        },
-        this::failed);
-  }
-
-  /// Reads the bundled lectures, and passes their scenes to `found` on a later frame.
-  void loadScenes(Consumer<List<LectureScene>> found) {
-    listing.add(
-        TEXTS.get("lessons.reading"),
-        _ -> {
-          var scenes = LectureScene.readAll();
-          return () -> found.accept(scenes);
-        },
-        this::failed);
-  }
-
-  /// Reads the `title:` of those files that are lectures and have one, and passes them to `found`
-  /// on a later frame.
-  void loadTitles(List<Path> files, Consumer<Map<Path, String>> found) {
-    if (files.isEmpty()) {
-      return;
-    }
-    listing.add(
-        TEXTS.get("lessons.reading"),
-        _ -> {
-          var titles = new HashMap<Path, String>();
-          for (var file : files) {
-            try {
-              if (FileKind.of(file) == FileKind.STORY) {
-                titles.put(file, StoryFile.read(file).title());
-              }
-            } catch (IOException | StoryException _) {
-              // Opening the file will report this.
-            }
-          }
-          titles.values().removeIf(String::isEmpty);
-          return () -> found.accept(Map.copyOf(titles));
-        },
-        this::failed);
-  }
-
-  private void failed(Throwable failure) {
-    onError.accept(
-        Notice.warning(
-            TEXTS.phrase("lessons.failed", Callback.reason(failure)),
-            TEXTS.phrase("lessons.remedy")));
+  static Notice failed(Throwable failure) {
+    return Notice.warning(
+        TEXTS.phrase("lessons.failed", Callback.reason(failure)), TEXTS.phrase("lessons.remedy"));
   }
 
   void onFrame() {
     reading.onFrame();
-    listing.onFrame();
   }
 }

@@ -7,8 +7,6 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.RunController;
-import hearsay.run.Scene;
-import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task.Question;
@@ -20,24 +18,15 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import hearsay.teach.lesson.vote.VoteOptions;
 import hearsay.ui.model.lesson.Attempts.Start;
-import hearsay.ui.model.lesson.Attempts.Variants;
 import hearsay.ui.model.lesson.LessonLoader.Loaded;
 import hearsay.ui.model.message.Captions;
-import hearsay.ui.model.message.Confirmation;
-import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.mode.WindowMode;
-import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.model.work.SavedAttempt;
-import hearsay.ui.model.work.SavedAttempt.Seed;
 import hearsay.ui.model.work.StudentWork;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -47,8 +36,8 @@ import javafx.beans.property.ReadOnlyStringProperty;
 import javafx.beans.property.ReadOnlyStringWrapper;
 import org.jspecify.annotations.Nullable;
 
-/// View model of the lesson pane: the list of lessons and the progress of the current one.
-/// Application thread only.
+/// View model of the lesson pane. It plays the lesson that its [LessonOpener] has opened, and
+/// otherwise says whether the course panel is shown. Application thread only.
 public final class Lessons {
   private static final Texts TEXTS = Texts.of(Lessons.class);
 
@@ -70,21 +59,16 @@ public final class Lessons {
   public static final long REVEAL_HOLD_NANOS = 1_000_000_000L;
 
   private final RunController run;
-  private final ClusterChoice choice;
   private final LessonComparison comparison;
   private final Captions captions;
   private final StepCaption stepCaption;
-  private final Notices notices;
   private final StudentWork work;
-  private final LessonLoader loader;
-  private final Confirmation confirmation;
+  private final LessonOpener opener;
   private final HandIn handIn = new HandIn();
   private final LessonStage stage;
   private final ModeSwitch modes;
-  private final Practice practice;
   private final CourseContents contents;
   private final LessonBoxes boxes;
-  private final Study study;
   private final ReadOnlyObjectWrapper<View> view = new ReadOnlyObjectWrapper<>(new View.Closed());
   private final ReadOnlyStringWrapper missing = new ReadOnlyStringWrapper("");
   private final ReadOnlyStringWrapper mistake = new ReadOnlyStringWrapper("");
@@ -108,9 +92,6 @@ public final class Lessons {
   /// The lesson that is starting or being played, which is null once it has been left.
   private @Nullable Loaded open;
 
-  /// The value of `--seed`, if it was given.
-  private @Nullable Seed assigned;
-
   /// Stores the attempt of the `player`.
   private @Nullable AttemptKeeper keeper;
 
@@ -124,25 +105,18 @@ public final class Lessons {
       LessonComparison comparison,
       Captions captions,
       Notices notices,
-      UserActivity activity,
-      StudentWork work,
-      TopicScenes scenes) {
-    this.notices = notices;
+      CourseContents contents,
+      StudentWork work) {
+    this.contents = contents;
     this.work = work;
     this.run = run;
     this.modes = modes;
     this.comparison = comparison;
     this.captions = captions;
     stepCaption = new StepCaption(captions);
-    loader = new LessonLoader(run, notices::add);
-    confirmation = choice.confirmation();
+    opener = new LessonOpener(this, run, modes, choice, captions, notices, work);
     stage = new LessonStage(run, this::onReset);
-    this.choice = choice;
-
-    practice = new Practice(work, modes);
-    contents = new CourseContents(activity, work, loader);
     boxes = new LessonBoxes(stage::journal, this::commit);
-    study = new Study(this, scenes, work, confirmation);
     modes.modeProperty().subscribe(this::follow);
   }
 
@@ -203,78 +177,22 @@ public final class Lessons {
     return Optional.ofNullable(open).map(Loaded::key);
   }
 
-  /// Opens the lesson with a [#key] where it was left, which may be its summary.
-  public void resume(String key) {
-    load(key, (attempts, variants) -> attempts.resume(key, System.nanoTime(), variants), () -> {});
-  }
-
-  /// Asks the missed pages of the lesson with a [#key] again, in its next variant.
-  public void review(String key) {
-    load(key, (attempts, variants) -> attempts.review(key, System.nanoTime(), variants), () -> {});
-  }
-
-  /// Opens an attempt with the version of its lesson that the student answered.
-  public void openEarlier(SavedAttempt attempt) {
-    run.submit(() ->
-        attempts()
-            .text(attempt)
-            .ifPresent(text -> loader.loadEarlier(attempt, text, this::request)));
-  }
-
-  private void load(String key, BiFunction<Attempts, Variants, Start> choice, Runnable otherwise) {
-    run.submit(() -> {
-      var attempts = attempts();
-      loader.load(
-          key,
-          variants -> choice.apply(attempts, variants),
-          this::request,
-          () -> {
-            leadPast(key);
-            attempts.answered(key).findFirst().ifPresent(it -> offerEarlier("lesson.unopened", it));
-            otherwise.run();
-          });
-    });
-  }
-
-  /// *Continue* must not return to a lesson that cannot be opened.
-  private void leadPast(String key) {
-    var place = work.get().place();
-    if (place.otherLesson().equals(key)) {
-      work.add(place.withOtherLesson(""));
-    }
-  }
-
-  /// Offers answers that the lesson as it is now cannot show. Released settings kept no lesson.
-  private void offerEarlier(String why, SavedAttempt attempt) {
-    notices.add(
-        attempts().text(attempt).isPresent()
-            ? new Notice(
-                TEXTS.phrase(why),
-                TEXTS.phrase("lesson.earlier.open"),
-                () -> openEarlier(attempt),
-                true)
-            : Notice.info(TEXTS.phrase(why), TEXTS.phrase("lesson.earlier.file")));
-  }
-
   /// Ends any lesson without keeping it, and forgets the student's name.
   void forget() {
     keeper = null;
-    if (assigned != null && !assigned.typed().isEmpty()) {
-      assigned = null; // it names the student
-    }
+    opener.forgetStudent();
     handIn.forget();
     answer.clear();
     close();
   }
 
-  /// Opens a lesson of the [Course] where it was left.
-  public void startBuiltIn(String id) {
-    resume(id);
-  }
-
   /// Whether the engine supports lessons. Lessons require an adjustable message delay.
   public boolean areOffered() {
     return run.abilities().supported().contains(Capability.TIME);
+  }
+
+  public LessonOpener opener() {
+    return opener;
   }
 
   public StepCaption stepCaption() {
@@ -297,20 +215,8 @@ public final class Lessons {
     return contents;
   }
 
-  public Study study() {
-    return study;
-  }
-
-  public Practice practice() {
-    return practice;
-  }
-
   public LessonBoxes boxes() {
     return boxes;
-  }
-
-  public Attempts attempts() {
-    return new Attempts(work.get(), assigned);
   }
 
   public HandIn handIn() {
@@ -346,34 +252,12 @@ public final class Lessons {
         : new View.Playing(lesson(), player.progress());
   }
 
+  @Nullable Loaded loaded() {
+    return open;
+  }
+
   private Lesson lesson() {
     return requireNonNull(open).lesson();
-  }
-
-  /// Starts a new attempt at the open lesson. It has the next variant, unless that was assigned.
-  public void restart() {
-    var current = open;
-    if (current == null) {
-      return;
-    }
-    Runnable same = () -> request(current.from(Start.fresh(current.seed())));
-    if (current.text().isEmpty()) {
-      same.run();
-    } else {
-      var attempts = attempts();
-      loader.load(current.key(), it -> attempts.after(current.seed(), it), this::request, same);
-    }
-  }
-
-  /// Like [#restart], but asks first.
-  public void askToRestart() {
-    confirmation.ask(TEXTS.phrase("lesson.again"), TEXTS.phrase("lesson.again.yes"), this::restart);
-  }
-
-  /// A lesson ends the runner of a custom rule, and only the user may start one. So a built-in rule
-  /// takes its place in the setup to return to.
-  private void request(Loaded wanted) {
-    modes.startLesson(() -> choice.builtIn().withManual(false), () -> begin(wanted));
   }
 
   /// Shows or hides the lesson pane. Hiding the pane ends a lesson only if no tasks remain.
@@ -410,7 +294,8 @@ public final class Lessons {
     } else if (isHidden && stage.isInvalidatedFor(lesson, progress)) {
       var same = requireNonNull(open);
       var checkpoint = requireNonNull(player).checkpoint();
-      request(same.from(new Start(same.seed(), checkpoint, keeper == null ? null : keeper.kept())));
+      opener.request(
+          same.from(new Start(same.seed(), checkpoint, keeper == null ? null : keeper.kept())));
       run.submit(() -> captions.showText(TEXTS.phrase("lesson.meddled")));
     } else if (isHidden) {
       modes.setLessonHidden(false);
@@ -481,39 +366,8 @@ public final class Lessons {
     boxes.reset();
   }
 
-  /// Gives every lesson that is opened from now on the variant of this seed.
-  public void useSeed(long seed) {
-    assign(seed, "");
-  }
-
-  /// Like [#useSeed], for a seed that was derived from `typed`, such as a student's name.
-  public void assign(long seed, String typed) {
-    assigned = new Seed(seed, true, typed);
-  }
-
-  /// Opens the lesson in a file where it was left, or reports its errors.
-  public void open(Path path) {
-    resume(Attempts.key(path));
-  }
-
-  /// Starts the cluster that a lesson needs, and then starts that lesson on its first page.
-  public void start(Lesson wanted) {
-    var start = Start.fresh(attempts().seed(System.nanoTime()));
-    request(new Loaded(wanted.id(), start, wanted, "", null));
-  }
-
-  /// Starts a lesson's cluster.
-  private void begin(Loaded wanted) {
-    enter(wanted);
-    var lesson = wanted.lesson();
-    long seed = modes.get().lesson().orElseThrow().previous().seed();
-    choice.start(
-        Scene.Kind.LESSON,
-        lesson.setup().withSeed(lesson.clusterSeed(seed)).withManual(lesson.startsManual()),
-        () -> playNow(wanted));
-  }
-
-  private void enter(Loaded wanted) {
+  /// Leaves any other lesson, and shows that this one is starting.
+  void enter(Loaded wanted) {
     leave();
     open = wanted;
     handIn.setSeed(wanted.seed());
@@ -528,44 +382,11 @@ public final class Lessons {
     captions.showText(TEXTS.phrase("lesson.replaying"));
   }
 
-  /// Opens the variant of a lesson that `seed` selected, on the running cluster, which must already
-  /// have its setup. If a kept attempt has another variant, that is opened instead. It reads the
-  /// lesson again, so it is for use before the window opens.
-  ///
-  /// @param file null for a bundled lesson
-  public void play(Lesson wanted, @Nullable Path file, long seed) {
-    var key = file == null ? wanted.id() : Attempts.key(file);
-    var variants = LessonLoader.variants(key);
-    var start = attempts().resume(key, seed, variants);
-    boolean isSameVariant = start.seed().value() == seed;
-    var first =
-        new Loaded(
-            key, start, wanted, variants.apply(seed).text(), LessonLoader.watch(key, start.seed()));
-    modes.startLesson(
-        () -> LabSettings.DEFAULT.start().cluster().withSeed(run.settings().seed()),
-        () -> {
-          enter(first);
-          if (isSameVariant) {
-            playNow(first);
-          } else {
-            load(key, (_, _) -> start, this::close);
-          }
-        });
-  }
-
-  private void playNow(Loaded wanted) {
+  /// Begins to play a lesson whose cluster has started.
+  void play(Loaded wanted) {
     var checkpoint = wanted.start().checkpoint();
-    var continued = wanted.start().continued();
-    var answered = attempts().answered(wanted.key()).findFirst();
     open = wanted;
-    keeper = new AttemptKeeper(work, wanted, continued);
-    if (continued != null && continued.hasWork()) {
-      captions.showText(TEXTS.phrase("lesson.continued"));
-    } else if (answered.isPresent() && wanted.start().hidesAnswers()) {
-      offerEarlier("lesson.changed", answered.get());
-    } else if (answered.isPresent() && (checkpoint == null || checkpoint.review().isEmpty())) {
-      captions.showText(TEXTS.phrase("lesson.earlier"));
-    }
+    keeper = new AttemptKeeper(work, wanted, wanted.start().continued());
     stage.markUnwatched();
     comparison.reset(checkpoint == null ? 0 : checkpoint.pagesCompleted());
     player = new LessonPlayer(wanted.lesson(), stage, pulseNanos, checkpoint);
@@ -574,11 +395,10 @@ public final class Lessons {
 
   public void onFrame(long realNanos) {
     work.onFrame(System.nanoTime());
-    loader.onFrame();
+    opener.onFrame();
+    contents.onFrame();
     comparison.onFrame();
     votes.onFrame();
-    practice.onFrame();
-    study.onFrame();
     pulseNanos = realNanos;
     if (isCovered()) {
       return;

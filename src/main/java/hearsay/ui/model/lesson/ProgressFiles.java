@@ -24,7 +24,8 @@ public final class ProgressFiles {
   private static final Texts TEXTS = Texts.of(ProgressFiles.class);
 
   private final StudentWork work;
-  private final Lessons lessons;
+  private final HandIn handIn;
+  private final Study study;
   private final Sessions sessions;
   private final Captions captions;
   private final Notices notices;
@@ -33,9 +34,15 @@ public final class ProgressFiles {
   private Set<Dated> copied = Set.of();
 
   public ProgressFiles(
-      StudentWork work, Lessons lessons, Sessions sessions, Captions captions, Notices notices) {
+      StudentWork work,
+      HandIn handIn,
+      Study study,
+      Sessions sessions,
+      Captions captions,
+      Notices notices) {
     this.work = work;
-    this.lessons = lessons;
+    this.handIn = handIn;
+    this.study = study;
     this.sessions = sessions;
     this.captions = captions;
     this.notices = notices;
@@ -49,9 +56,9 @@ public final class ProgressFiles {
   /// Asks for a file, and runs `then` once it has been written.
   public void save(SaveDialogs dialogs, Runnable then) {
     dialogs.chooseFile(
-        lessons.handIn().progressFileName(),
+        handIn.progressFileName(),
         file -> {
-          var progress = lessons.study().progress(lessons.handIn().studentProperty().get().strip());
+          var progress = study.progress(handIn.studentProperty().get().strip());
           var entries = work.get().entries();
           sessions.export(
               file,

@@ -10,6 +10,7 @@ import hearsay.teach.lesson.play.PageVisit;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.StudyPlan.Next;
 import hearsay.ui.model.message.Confirmation;
+import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.work.Entry.Place;
 import hearsay.ui.model.work.StudentWork;
 import hearsay.ui.model.work.Work;
@@ -27,12 +28,19 @@ public final class Study {
 
   private final Lessons lessons;
   private final TopicScenes scenes;
+  private final Practice practice;
   private final StudentWork work;
   private final Confirmation confirmation;
   private final ReadOnlyObjectWrapper<StudyPlan> plan = new ReadOnlyObjectWrapper<>();
   private long plannedMillis;
 
-  Study(Lessons lessons, TopicScenes scenes, StudentWork work, Confirmation confirmation) {
+  public Study(
+      Lessons lessons,
+      TopicScenes scenes,
+      StudentWork work,
+      ModeSwitch modes,
+      Confirmation confirmation) {
+    practice = new Practice(work, modes);
     this.lessons = lessons;
     this.scenes = scenes;
     this.work = work;
@@ -40,7 +48,7 @@ public final class Study {
     work.property().subscribe(_ -> update());
     work.setOnErased(this::forgetOpenWork);
     lessons.viewProperty().subscribe((_, view) -> followLesson(view));
-    lessons.practice().attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
+    practice.attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
   }
 
   public ReadOnlyObjectProperty<StudyPlan> planProperty() {
@@ -69,8 +77,13 @@ public final class Study {
     return scenes;
   }
 
+  public Practice practice() {
+    return practice;
+  }
+
   /// A review also becomes due with time.
-  void onFrame() {
+  public void onFrame() {
+    practice.onFrame();
     scenes.onFrame();
     if (System.currentTimeMillis() - plannedMillis > REPLAN_MILLIS) {
       update();
@@ -79,7 +92,7 @@ public final class Study {
 
   private void update() {
     plannedMillis = System.currentTimeMillis();
-    var now = StudyPlan.of(lessons.attempts(), plannedMillis);
+    var now = StudyPlan.of(lessons.opener().attempts(), plannedMillis);
     if (!now.equals(plan.get())) {
       plan.set(now);
     }
@@ -115,16 +128,16 @@ public final class Study {
 
   private void followProblem(Practice.@Nullable Attempt attempt) {
     if (attempt != null && attempt.handout().problem() != null) {
-      visit(Course.ofProblems(lessons.practice().topic()), Part.PRACTISE);
+      visit(Course.ofProblems(practice.topic()), Part.PRACTISE);
     }
   }
 
   /// Opens the next thing, or the course panel once every topic is ready.
   public void proceed() {
     switch (plan.get().next()) {
-      case Next.Review(var topic) -> lessons.review(topic.lesson());
+      case Next.Review(var topic) -> lessons.opener().review(topic.lesson());
       case Next.InTopic(var topic, var part) -> open(topic, part);
-      case Next.OtherLesson(var key, _) -> lessons.resume(key);
+      case Next.OtherLesson(var key, _) -> lessons.opener().resume(key);
       case Next.Done _ -> lessons.choose();
     }
   }
@@ -135,14 +148,14 @@ public final class Study {
     switch (part) {
       case WATCH ->
           scenes.open(topic, plan.get().of(topic).firstUnwatched() % topic.scenes().size());
-      case TRY -> lessons.resume(topic.lesson());
-      case PRACTISE -> lessons.practice().open(topic.problems().orElseThrow());
+      case TRY -> lessons.opener().resume(topic.lesson());
+      case PRACTISE -> practice.open(topic.problems().orElseThrow());
     }
   }
 
   /// Opens the scene that explains the open problem. *Continue* then returns to the problem.
   public void explainProblem() {
-    var topic = Course.ofProblems(lessons.practice().topic());
+    var topic = Course.ofProblems(practice.topic());
     work.add(new Place(topic.id(), StudyPlan.LEFT_PROBLEM, ""));
     scenes.open(topic, topic.scenes().size() - 1);
   }
@@ -209,7 +222,7 @@ public final class Study {
 
   private void forgetOpenWork() {
     lessons.forget();
-    lessons.practice().forget();
+    practice.forget();
     scenes.forget();
   }
 

@@ -11,6 +11,7 @@ import hearsay.story.Story;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.lesson.TopicScenes;
 import hearsay.ui.model.lesson.TopicScenes.Forward;
@@ -44,6 +45,7 @@ public final class Steps {
   private final ShownPresentation presentation;
   private final Edits edits;
   private final Lessons lessons;
+  private final Study study;
   private final TopicScenes topic;
   private final Picks picks;
   private final Captions captions;
@@ -73,6 +75,7 @@ public final class Steps {
       ShownPresentation presentation,
       AfterLastStep afterLast,
       Lessons lessons,
+      Study study,
       Picks picks,
       Edits edits) {
     this.modes = modes;
@@ -84,7 +87,8 @@ public final class Steps {
     this.afterLast = afterLast;
 
     this.lessons = lessons;
-    topic = lessons.study().scenes();
+    this.study = study;
+    topic = study.scenes();
     this.picks = picks;
     captions = afterLast.captions();
   }
@@ -155,7 +159,7 @@ public final class Steps {
       lessons.next();
     } else if (topic.now().filter(it -> it.forward() == Forward.CONTINUE).isPresent()) {
       topic.pause();
-      lessons.study().proceed();
+      study.proceed();
     } else {
       gate.press(this::nextNow);
     }

@@ -19,8 +19,8 @@ final class LessonSearch {
 
   private LessonSearch() {}
 
-  static List<Result> topics(Lessons lessons) {
-    return Course.TOPICS.stream().map(each -> result(each, lessons)).toList();
+  static List<Result> topics(Lessons lessons, Study study) {
+    return Course.TOPICS.stream().map(each -> result(each, lessons, study)).toList();
   }
 
   /// Passes the lessons to `found` once they have been read.
@@ -30,10 +30,9 @@ final class LessonSearch {
         .loadLessons(all -> found.accept(all.stream().map(each -> result(each, lessons)).toList()));
   }
 
-  private static Result result(CourseTopic topic, Lessons lessons) {
+  private static Result result(CourseTopic topic, Lessons lessons, Study study) {
     return new Result(
-        Action.named(topic.title(), () -> open(topic, lessons.study()))
-            .enabledIf(lessons::areOffered),
+        Action.named(topic.title(), () -> open(topic, study)).enabledIf(lessons::areOffered),
         SEARCH.get("topic", Course.TOPICS.indexOf(topic) + 1),
         topic.title(),
         "",
@@ -51,7 +50,7 @@ final class LessonSearch {
     var id = lesson.id();
     var title = lessons.text(lesson.title());
     return new Result(
-        Action.named(title, () -> lessons.startBuiltIn(id)).enabledIf(lessons::areOffered),
+        Action.named(title, () -> lessons.opener().resume(id)).enabledIf(lessons::areOffered),
         TEXTS.get("menu.lessons"),
         Direction.isolated(title),
         TEXTS.get("menu.lessons"),

@@ -47,7 +47,7 @@ public record UnlistedActions(LabViewModel lab, Function<String, Action> lookUp)
   /// Passes the topics, scenes and lessons to `found`, each once they have been read. The lessons
   /// are read last, when the search is on the screen.
   void load(Consumer<List<Result>> found) {
-    found.accept(LessonSearch.topics(lab.lessons()));
+    found.accept(LessonSearch.topics(lab.lessons(), lab.study()));
     lab.lessons()
         .contents()
         .loadScenes(all -> {
@@ -62,7 +62,7 @@ public record UnlistedActions(LabViewModel lab, Function<String, Action> lookUp)
   }
 
   private Action topic(Topic topic) {
-    return Action.named(topic.title(), () -> lab.lessons().practice().open(topic));
+    return Action.named(topic.title(), () -> lab.study().practice().open(topic));
   }
 
   private Result scene(LectureScene scene) {

@@ -93,7 +93,7 @@ public final class LabKeys {
     this.projection = projection;
     timeline = viewModel.timeline();
     practice =
-        new PracticeKeys(viewModel.modes(), viewModel.lessons().practice(), actions, projection);
+        new PracticeKeys(viewModel.modes(), viewModel.study().practice(), actions, projection);
     question = new QuestionKeys(viewModel.gate().confirmation());
   }
 

@@ -126,7 +126,7 @@ public final class BarController {
             lab.appearance().stageProperty(),
             lab.twin().shownProperty(),
             lab.lessons().viewProperty(),
-            lab.lessons().study().scenes().watchingProperty(),
+            lab.study().scenes().watchingProperty(),
             lab.presentation().hiding(Concealed.SETUP),
             lab.setupProperty())
         .forEach(input -> input.subscribe(() -> changeParts(fit)));
@@ -321,7 +321,7 @@ public final class BarController {
   private void showParts() {
     var hidden = new HashSet<>(lab.appearance().hiddenProperty().get());
     // A student in a topic is not shown words that the course has yet to explain.
-    var study = lab.lessons().study();
+    var study = lab.study();
     if (study.scenes().watchingProperty().get().isPresent()) {
       hidden.addAll(
           List.of("step", "pace", "partition", "healAll", "nodes", "rule", "consistency"));

@@ -185,7 +185,7 @@ public final class FileMenu {
   }
 
   private void openLesson(Path file) {
-    lessons.open(file);
+    lessons.opener().open(file);
     sessions.activity().addRecentFile(file);
   }
 

@@ -96,16 +96,17 @@ public final class MainMenu {
 
   private ActionGroup lessons() {
     var lessons = lab.lessons();
-    var restart = Action.of("lessons.restart", lessons::restart).enabledIf(lessons::isPlaying);
+    var restart =
+        Action.of("lessons.restart", lessons.opener()::restart).enabledIf(lessons::isPlaying);
     return ActionGroup.of(
             "menu.course",
             Action.of(KeyCommand.LESSONS, this::toggleLessons)
                 .enabledIf(lessons::areOffered)
                 .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
-            Action.of("lessons.next", lessons.study()::proceed).enabledIf(lessons::areOffered),
+            Action.of("lessons.next", lab.study()::proceed).enabledIf(lessons::areOffered),
             restart,
             Action.of("lessons.progress", this::saveProgress).enabledIf(lessons::areOffered),
-            Action.of("lessons.forget", lessons.study()::askToForget),
+            Action.of("lessons.forget", lab.study()::askToForget),
             SEPARATOR,
             Action.of(KeyCommand.NOTES, lab.notes()::toggle)
                 .checkedIf(lab.notes().shownProperty()::get))

@@ -4,8 +4,10 @@ import hearsay.story.Cue;
 import hearsay.ui.draw.ShapedText;
 import hearsay.ui.draw.TextLines;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.model.LabViewModel;
+import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.presentation.SceneRoom;
+import hearsay.ui.model.presentation.ShownPresentation;
+import hearsay.ui.model.settings.Appearance;
 import java.util.List;
 import javafx.geometry.VPos;
 import javafx.scene.layout.Pane;
@@ -18,31 +20,39 @@ public final class BoardPane extends Region {
   private static final String TYPEFACE = "Monospaced";
   private static final double MEASURED_SIZE = 100;
 
-  private final LabViewModel model;
+  private final ShownPresentation presentation;
+  private final VerdictViewModel verdict;
+  private final Appearance appearance;
   private final Region stage;
   private final Pane board = new Pane();
   private List<ShapedText> lines = List.of();
   private Cue.Board shown = Cue.Board.NONE;
   private SceneRoom room;
 
-  public BoardPane(LabViewModel model, Region stage) {
-    this.model = model;
+  public BoardPane(
+      ShownPresentation presentation,
+      VerdictViewModel verdict,
+      Appearance appearance,
+      Region stage) {
+    this.presentation = presentation;
+    this.verdict = verdict;
+    this.appearance = appearance;
     this.stage = stage;
-    room = model.presentation().get().scene();
+    room = presentation.get().scene();
     board.setId("board");
     board.getStyleClass().add("board");
     board.setVisible(false);
     getChildren().addAll(stage, board);
     setMinSize(0, 0);
     setPrefSize(0, 0);
-    model.verdict().comparedProperty().subscribe(this::show);
-    model.presentation().property().subscribe(_ -> show());
-    model.appearance().barTextSize().subscribe((_, _) -> requestLayout());
+    verdict.comparedProperty().subscribe(this::show);
+    presentation.property().subscribe(_ -> show());
+    appearance.barTextSize().subscribe((_, _) -> requestLayout());
   }
 
   private void show() {
-    var now = model.presentation().get();
-    var wanted = model.verdict().comparedProperty().get() ? Cue.Board.NONE : now.board();
+    var now = presentation.get();
+    var wanted = verdict.comparedProperty().get() ? Cue.Board.NONE : now.board();
     if (wanted.equals(shown) && now.scene().equals(room)) {
       return;
     }
@@ -79,7 +89,7 @@ public final class BoardPane extends Region {
             room.boardLines().stream().mapToDouble(BoardPane::widthInFontSizes).max().orElse(0),
             room.boardRows(),
             shown.isAlone(),
-            model.appearance().barTextSize().get());
+            appearance.barTextSize().get());
     place(stage, layout.stage());
     place(board, layout.board());
     double size = layout.fontSize();

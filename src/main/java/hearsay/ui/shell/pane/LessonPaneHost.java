@@ -2,6 +2,7 @@ package hearsay.ui.shell.pane;
 
 import hearsay.ui.lesson.LessonPane;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.Study;
 import javafx.scene.layout.BorderPane;
 import org.jspecify.annotations.Nullable;
 
@@ -12,19 +13,22 @@ public final class LessonPaneHost {
 
   private final BorderPane root;
   private final Lessons lessons;
+  private final Study study;
   private final LessonPane.FileActions files;
   private @Nullable LessonPane pane;
 
-  public LessonPaneHost(BorderPane root, Lessons lessons, LessonPane.FileActions files) {
+  public LessonPaneHost(
+      BorderPane root, Lessons lessons, Study study, LessonPane.FileActions files) {
     this.root = root;
     this.lessons = lessons;
+    this.study = study;
     this.files = files;
     lessons.viewProperty().subscribe(view -> show(!(view instanceof Lessons.View.Closed)));
   }
 
   private void show(boolean isOpen) {
     if (isOpen && pane == null) {
-      pane = new LessonPane(lessons, files);
+      pane = new LessonPane(lessons, study, files);
       pane.maxWidthProperty().bind(root.widthProperty().multiply(MAX_WIDTH_FRACTION));
     }
     root.setLeft(isOpen ? pane : null);

@@ -4,10 +4,10 @@ import hearsay.story.Cue;
 import hearsay.story.Press;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.TextWidth;
-import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.ChoiceText;
 import hearsay.ui.model.presentation.Prediction;
 import hearsay.ui.model.presentation.ShownPresentation;
+import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.steps.Picks;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,11 +67,11 @@ public final class ChoiceBar extends Region {
   private Optional<Press.Question> shown = Optional.empty();
   private boolean hasButtons;
 
-  public ChoiceBar(LabViewModel lab) {
-    presentation = lab.presentation();
-    picks = lab.picks();
-    presenting = lab.appearance().presenting();
-    em = lab.appearance().barTextSize();
+  public ChoiceBar(ShownPresentation presentation, Picks picks, Appearance appearance) {
+    this.presentation = presentation;
+    this.picks = picks;
+    presenting = appearance.presenting();
+    em = appearance.barTextSize();
     explanations = new ExplanationRow(em);
     setId("choices");
     getStyleClass().add("choice-bar");

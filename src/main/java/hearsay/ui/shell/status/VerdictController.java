@@ -122,8 +122,8 @@ public final class VerdictController {
             viewModel.editor().shownProperty(),
             viewModel.verdict().verdictProperty().map(VerdictText::kind),
             viewModel.lessons().viewProperty(),
-            viewModel.lessons().study().planProperty(),
-            viewModel.lessons().study().scenes().watchingProperty(),
+            viewModel.study().planProperty(),
+            viewModel.study().scenes().watchingProperty(),
             viewModel.appearance().projectorProperty(),
             viewModel.appearance().presenting(),
             viewModel.appearance().controlsShownProperty(),
@@ -301,7 +301,7 @@ public final class VerdictController {
 
   /// A presenter is told the way back to the story.
   private String hintText() {
-    if (viewModel.lessons().study().scenes().watchingProperty().get().isPresent()) {
+    if (viewModel.study().scenes().watchingProperty().get().isPresent()) {
       return ""; // the buttons beside the bar say what comes next
     }
     if (viewModel.presentation().get().next() == Presentation.Next.RETURNS
@@ -343,7 +343,7 @@ public final class VerdictController {
       return new Caption.Run(TEXTS.phrase("name.newRace"), viewModel.races()::startNew);
     }
     if (occupant == statusTopic() && offersCourse()) {
-      return new Caption.Run(TEXTS.phrase("lessons.next"), viewModel.lessons().study()::proceed);
+      return new Caption.Run(TEXTS.phrase("lessons.next"), viewModel.study()::proceed);
     }
     return occupant == Topic.CAPTION ? caption().action() : new Caption.Nothing();
   }
@@ -352,7 +352,7 @@ public final class VerdictController {
   private boolean offersCourse() {
     var lessons = viewModel.lessons();
     return viewModel.verdict().verdictProperty().get().kind() == Kind.INVITATION
-        && lessons.study().isUnderWay()
+        && viewModel.study().isUnderWay()
         && lessons.areOffered()
         && lessons.viewProperty().get() instanceof Lessons.View.Closed
         && viewModel.modes().get() instanceof WindowMode.Lab

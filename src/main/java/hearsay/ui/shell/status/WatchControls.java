@@ -3,10 +3,12 @@ package hearsay.ui.shell.status;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
-import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TopicScenes.Forward;
 import hearsay.ui.model.lesson.TopicScenes.Watching;
+import hearsay.ui.model.settings.Appearance;
+import hearsay.ui.model.steps.Picks;
+import hearsay.ui.model.steps.Steps;
 import hearsay.ui.shell.menu.DoubleClickGuard;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
@@ -22,7 +24,7 @@ public final class WatchControls extends VBox {
   private static final Texts WATCH = Texts.of(WatchControls.class, "watch");
   private static final PseudoClass WAITING = PseudoClass.getPseudoClass("waiting");
 
-  private final LabViewModel lab;
+  private final Picks picks;
   private final Study study;
   private final Button back;
   private final Label hint = new Label();
@@ -31,17 +33,17 @@ public final class WatchControls extends VBox {
   private final Button forward = new Button();
 
   /// @param root that of the window
-  public WatchControls(LabViewModel lab, Node root) {
-    this.lab = lab;
-    study = lab.lessons().study();
+  public WatchControls(Study study, Steps steps, Picks picks, Appearance appearance, Node root) {
+    this.picks = picks;
+    this.study = study;
     setId("watchControls");
     getStyleClass().add("watch-controls");
-    styleProperty().bind(lab.appearance().barTextSize().map(it -> "-fx-font-size: " + it + "px;"));
-    back = FormControls.button(() -> WATCH.get("back"), "sceneBack", lab.steps()::back);
+    styleProperty().bind(appearance.barTextSize().map(it -> "-fx-font-size: " + it + "px;"));
+    back = FormControls.button(() -> WATCH.get("back"), "sceneBack", steps::back);
     back.setMinWidth(USE_PREF_SIZE);
     forward.getStyleClass().add("accent");
     forward.setMaxWidth(Double.MAX_VALUE);
-    forward.setOnAction(_ -> lab.steps().next());
+    forward.setOnAction(_ -> steps.next());
     forward.accessibleHelpProperty().bind(hint.textProperty());
     // A second click would skip the next words, or hit whatever Continue has opened.
     var secondClick = new DoubleClickGuard(System::nanoTime);
@@ -54,7 +56,7 @@ public final class WatchControls extends VBox {
     var buttons = new HBox(back, forward);
     buttons.getStyleClass().add("watch-buttons");
     getChildren().addAll(hint, buttons);
-    lab.picks().shownProperty().subscribe(this::update);
+    picks.shownProperty().subscribe(this::update);
     study.planProperty().subscribe(this::update);
     study.scenes().watchingProperty().subscribe(_ -> update());
     LocalizedBindings.onLanguageChange(this, this::update);
@@ -71,7 +73,7 @@ public final class WatchControls extends VBox {
     boolean isOver = now.forward() == Forward.CONTINUE;
     forward.setId(isOver ? "sceneContinue" : "sceneNext");
     forward.setText(isOver ? Study.continueText() : WATCH.get("next"));
-    boolean needsPick = now.forward() == Forward.NEXT && lab.picks().isAwaited();
+    boolean needsPick = now.forward() == Forward.NEXT && picks.isAwaited();
     pseudoClassStateChanged(WAITING, needsPick);
     hint.setText(
         switch (now.forward()) {

@@ -12,6 +12,7 @@ import hearsay.ui.control.MouseClicks;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TopicScenes.Watching;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.steps.Chip;
@@ -75,15 +76,15 @@ public final class StepStrip {
   private final VBox strip;
   private @Nullable Label latest;
 
-  private StepStrip(Steps steps, Lessons lessons) {
+  private StepStrip(Steps steps, Lessons lessons, Study study) {
     this.steps = steps;
     this.lessons = lessons;
-    watched = lessons.study().scenes().watchingProperty().map(it -> it.map(Watching::topic));
+    watched = study.scenes().watchingProperty().map(it -> it.map(Watching::topic));
     topic.setId("sceneTopic");
     topic.getStyleClass().addAll("flat", "link");
     topic.setOnAction(_ -> lessons.choose());
     Tooltips.describe(topic, () -> TEXTS.get("topic.tip"));
-    retry = button("retry", "retry.tip", "stepRetry", lessons::restart);
+    retry = button("retry", "retry.tip", "stepRetry", lessons.opener()::restart);
     returnToStory = button("return", "return.tip", "storyReturn", steps::returnToStory);
     scenes = new SceneMenu(steps);
     count.setId("stepTitle");
@@ -112,8 +113,8 @@ public final class StepStrip {
   }
 
   /// Creates the strip, which a preset may hide.
-  public static Region create(Steps steps, Lessons lessons, Appearance appearance) {
-    var view = new StepStrip(steps, lessons);
+  public static Region create(Steps steps, Lessons lessons, Study study, Appearance appearance) {
+    var view = new StepStrip(steps, lessons, study);
     var hidden = appearance.hiddenProperty();
     var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
     Visibility.bind(view.strip, isWanted);

@@ -192,7 +192,7 @@ class StoryEditorTest {
 
     switch (way) {
       case "story" -> user.play("n1+1");
-      case "lesson" -> user.act(() -> user.model.lessons().startBuiltIn("one-click"));
+      case "lesson" -> user.act(() -> user.model.lessons().opener().resume("one-click"));
       default -> user.act(user.model.run()::resetAll);
     }
 

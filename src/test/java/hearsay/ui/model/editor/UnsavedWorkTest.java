@@ -134,14 +134,14 @@ class UnsavedWorkTest implements SaveDialogs {
         SmallLesson.of(
             "rule: pn, nodes: 2",
             "- {say: Guess., ask: {form: number, answer: value(n1), reveal: {say: So.}}}\n");
-    lessons.open(Files.writeString(directory.resolve("small.yaml"), quiz));
+    lessons.opener().open(Files.writeString(directory.resolve("small.yaml"), quiz));
     user.lab.until(() -> lessons.answer().isAskedFor(Page.Form.NUMBER));
     lessons.answer().draftProperty().set(new Value.Count(BigInteger.ONE));
     lessons.commit();
     user.act(() -> user.model.storyFiles().open(file));
     user.edit("One", "First");
     user.model.timeline().bookmarkModel().put(1, "mark");
-    user.act(lessons.practice()::open);
+    user.act(user.model.study().practice()::open);
 
     quit();
     assertThat(user.question().lines()).hasSize(3);

@@ -139,8 +139,9 @@ class GossipViewModelTest {
   @Tag("long")
   void lessonHidesTheCurveDuringItsQuestionAndUnlocksTheStyleLater() {
     var lessons = model.lessons();
-    lessons.start(
-        LessonLibrary.open().find("when-to-stop", 1).orElseThrow().lesson().orElseThrow());
+    lessons
+        .opener()
+        .start(LessonLibrary.open().find("when-to-stop", 1).orElseThrow().lesson().orElseThrow());
     lab.until(() -> lab.now().rounds().curve().filter(it -> it.rounds() == 3).isPresent());
     choose(GossipStyle.PULL);
     assertThat(lab.now().rounds().mode().stops()).isTrue();
@@ -161,7 +162,7 @@ class GossipViewModelTest {
     var lesson = LessonLibrary.open().find("push-and-pull", 1).orElseThrow().lesson().orElseThrow();
     long before = lab.now().rounds().seed();
 
-    model.lessons().start(lesson);
+    model.lessons().opener().start(lesson);
     lab.until(() -> lab.now().rounds().round() > 0);
     assertThat(lab.now().rounds().seed()).isEqualTo(lesson.setup().seed()).isNotEqualTo(before);
 

@@ -8,6 +8,7 @@ import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.PulsedLab;
+import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.UserActivity;
 import hearsay.ui.model.work.Entry.Fact;
@@ -38,7 +39,7 @@ class CourseContentsTest {
 
   private static CourseContents withProgress(UserActivity activity) {
     var work = new StudentWork();
-    var contents = new CourseContents(activity, work, new LessonLoader(/* run= */ null, _ -> {}));
+    var contents = new CourseContents(activity, work, new Notices());
     work.add(new Fact(Fact.Kind.COMPLETED, "one-click"));
     return contents;
   }
@@ -60,7 +61,7 @@ class CourseContentsTest {
       var tab = lessons.contents().tabProperty();
       assertThat(tab.get()).isEqualTo(CourseContents.PRESENT_TAB);
 
-      lessons.startBuiltIn("one-click");
+      lessons.opener().resume("one-click");
       lab.until(lessons::isPlaying);
       assertThat(lessons.contents().scenesProperty().get()).as("read on demand").isEmpty();
       lessons.close();
@@ -69,7 +70,7 @@ class CourseContentsTest {
       assertThat(tab.get()).isEqualTo(CourseContents.STUDY_TAB);
 
       tab.set(CourseContents.PRESENT_TAB);
-      lessons.practice().open();
+      lab.model().study().practice().open();
       lab.until(() -> tab.get() == CourseContents.STUDY_TAB);
       lab.model().run().present(BundledLecture.TIME, 0);
       lab.until(() -> tab.get() == CourseContents.PRESENT_TAB);

@@ -43,7 +43,7 @@ final class CourseStudent implements AutoCloseable {
   private final PulsedLab lab = new PulsedLab(ClusterSettings.of(5).withHost(host));
   final LabViewModel model = lab.model();
   final Lessons lessons = model.lessons();
-  final Study study = lessons.study();
+  final Study study = model.study();
 
   CourseStudent() throws IOException {}
 
@@ -143,7 +143,7 @@ final class CourseStudent implements AutoCloseable {
 
   /// Solves the problem that is being opened, perhaps only after a wrong first box.
   void solve(boolean errs) {
-    var practice = lessons.practice();
+    var practice = model.study().practice();
     until(() -> model.modes().get().isSolving() && practice.attemptProperty().get() != null);
     var boxes = practice.attemptProperty().get().boxes();
     var exercise = boxes.exercise();

@@ -39,7 +39,7 @@ class LessonMessagesTest {
 
   private static void start(PulsedLab lab, String id) {
     var lessons = lab.model().lessons();
-    lessons.start(LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow());
+    lessons.opener().start(LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow());
     lab.until(() -> lessons.viewProperty().get() instanceof Lessons.View.Playing);
     lab.pulse();
   }

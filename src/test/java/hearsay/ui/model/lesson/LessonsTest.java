@@ -165,7 +165,7 @@ class LessonsTest {
   void aFileThatIsNoLessonChangesNothingAndSaysWhatIsWrong() throws IOException {
     var file = Files.writeString(directory.resolve("broken.yaml"), LESSON.replace("idea:", "ide:"));
 
-    lessons.open(file);
+    lessons.opener().open(file);
 
     lab.until(() -> !lab.model().notices().shown().isEmpty());
     assertThat(lab.model().notices().shown().getFirst().text()).contains("broken.yaml", "idea");
@@ -175,9 +175,11 @@ class LessonsTest {
 
   @Test
   void aHuntKeepsItsSecretUntilSomebodyHasNamedIt() throws IOException {
-    lessons.open(
-        Files.writeString(
-            directory.resolve("small.yaml"), LESSON.replace("kind: lesson", "kind: hunt")));
+    lessons
+        .opener()
+        .open(
+            Files.writeString(
+                directory.resolve("small.yaml"), LESSON.replace("kind: lesson", "kind: hunt")));
     played.until(Phase.TURN);
     assertThat(new ShownPage(lessons.openView()).hidesSetup()).isTrue();
 
@@ -197,7 +199,7 @@ class LessonsTest {
     lab.until(() -> lab.value("n1") == 7);
 
     playToItsQuestion();
-    lessons.restart();
+    lessons.opener().restart();
     played.until(Phase.TURN);
     assertThat(lab.caption().isShown()).isFalse();
     lessons.close();

@@ -57,7 +57,7 @@ class StudyTest {
     for (boolean errs : new boolean[] {true, false, true, false, false}) {
       proceedTo(MERGING, Part.PRACTISE);
       student.solve(errs);
-      assertThat(student.lessons.practice().difficulty()).isEqualTo(Difficulty.EASY);
+      assertThat(student.study.practice().difficulty()).isEqualTo(Difficulty.EASY);
     }
 
     assertThat(student.plan().next()).isEqualTo(new Next.Review(MERGING));
@@ -79,28 +79,28 @@ class StudyTest {
     assertThat(study.progress("Ada").attempts()).as("reviews are not handed in").hasSize(2);
 
     study.open(MERGING, Part.PRACTISE);
-    student.until(() -> student.lessons.practice().attemptProperty().get() != null);
-    student.lessons.practice().another();
+    student.until(() -> student.study.practice().attemptProperty().get() != null);
+    student.study.practice().another();
     student.solve(/* errs= */ true);
     assertThat(student.plan().of(MERGING).isReady()).as("after a later mistake").isTrue();
   }
 
   @Test
   void hintCostsNoPointButIsHelp() throws IOException {
-    student.lessons.resume("corner");
+    student.lessons.opener().resume("corner");
     student.take(Effort.HINTS);
     var best = study.work().bestScore("corner").orElseThrow();
     assertThat(best.points()).isEqualTo(best.total());
     assertThat(study.work().hasPassed("corner")).isFalse();
 
-    student.lessons.restart();
+    student.lessons.opener().restart();
     student.take(Effort.RIGHT);
     assertThat(study.work().hasPassed("corner")).isTrue();
   }
 
   @Test
   void watchingAProblemIsHelpOnlyBeforeItIsSolved() {
-    var practice = student.lessons.practice();
+    var practice = student.study.practice();
     study.open(MERGING, Part.PRACTISE);
     student.solve(/* errs= */ false);
     practice.watch();
@@ -115,7 +115,7 @@ class StudyTest {
   @Test
   void problemLeadsToItsSceneAndContinueLeadsBackEvenIfNoMoreAreNeeded() {
     var topic = Course.withId("lamport").orElseThrow();
-    var practice = student.lessons.practice();
+    var practice = student.study.practice();
     student.model.work().add(new Fact(Fact.Kind.PRACTISED, topic.id()));
     study.open(topic, Part.PRACTISE);
     student.until(() -> practice.attemptProperty().get() != null);
@@ -149,7 +149,7 @@ class StudyTest {
 
     student.until(() -> student.lessons.viewProperty().get() instanceof View.Choice);
     assertThat(study.work().entries()).isEmpty();
-    assertThat(student.lessons.practice().attemptProperty().get()).isNull();
+    assertThat(student.study.practice().attemptProperty().get()).isNull();
     assertThat(student.plan().next())
         .isEqualTo(new Next.InTopic(Course.TOPICS.getFirst(), Part.WATCH));
   }

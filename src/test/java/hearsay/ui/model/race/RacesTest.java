@@ -186,7 +186,7 @@ class RacesTest {
   @Tag("long")
   void lessonRefusesANewRace() {
     var lesson = LessonLibrary.open().find("push-and-pull", 1).orElseThrow().lesson().orElseThrow();
-    model.lessons().start(lesson);
+    model.lessons().opener().start(lesson);
     lab.until(() -> lab.now().rounds().round() > 0);
 
     press(model.races()::startNew);

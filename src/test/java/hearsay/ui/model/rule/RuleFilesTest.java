@@ -234,7 +234,7 @@ class RuleFilesTest {
   void lessonClosesTheFileAndReturnsToTheLastBuiltInRule() throws IOException {
     open(HUNDREDS);
 
-    model.lessons().startBuiltIn("partition-and-heal");
+    model.lessons().opener().resume("partition-and-heal");
     lab.until(model.lessons()::isPlaying);
     lab.until(() -> model.rules().statusProperty().get() == null);
     awaitRunners(0);

@@ -189,7 +189,7 @@ class LectureStepsTest {
     assertThat(user.values()).containsOnly(2L);
 
     var story = Story.parse("rule pn; n1+1; n1>n2; n2+1");
-    var practice = user.model.lessons().practice();
+    var practice = user.model.study().practice();
     practice.open(Handout.of("problem", story, EventLabels.LAMPORT));
     user.act(_ -> practice.watch());
     click(1);

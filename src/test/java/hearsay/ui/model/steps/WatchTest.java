@@ -40,7 +40,7 @@ class WatchTest {
   @AutoClose
   private final Presenter user = new Presenter(ClusterSettings.of(3).withHost(new MemoryHost()));
 
-  private final Study study = user.model.lessons().study();
+  private final Study study = user.model.study();
 
   WatchTest() throws IOException {}
 
@@ -219,7 +219,7 @@ class WatchTest {
 
   @Test
   void neitherPracticeNorTheLectureWithTheSameScenesIsTheTopic() {
-    user.act(it -> it.lessons().practice().open(Topic.MERGE));
+    user.act(it -> it.study().practice().open(Topic.MERGE));
     assertThat(watching()).isEmpty();
 
     user.act(it -> it.run().present(BundledLecture.REPLICAS, 0));

@@ -41,7 +41,7 @@ class MenusOnScreenTest {
                     .action()
                     .run(),
             () -> model.sessions().show(model.sessions().current(), "recording"),
-            () -> model.lessons().startBuiltIn("one-click"))) {
+            () -> model.lessons().opener().resume("one-click"))) {
       lab.until(() -> !lab.isShown("#firstScreen") && !model.isBusy());
       lab.run(open);
       lab.until(() -> lab.isShown("#firstScreen") && !model.isBusy());
@@ -50,7 +50,7 @@ class MenusOnScreenTest {
     }
     lab.until(() -> !lab.isShown("#firstScreen"));
 
-    lab.run(model.lessons().practice()::open);
+    lab.run(model.study().practice()::open);
     lab.click("#practice-firstScreen");
     lab.until(() -> model.modes().get() instanceof WindowMode.Lab);
   }
@@ -74,7 +74,7 @@ class MenusOnScreenTest {
         .containsExactly("export.html", "export.picture", "export.animation", "export.data");
     assertThat(lab.onFx(exports::pictures)).hasSize(5);
 
-    lab.run(() -> model.lessons().open(Path.of("assets/lessons/which-rule.yaml")));
+    lab.run(() -> model.lessons().opener().open(Path.of("assets/lessons/which-rule.yaml")));
     lab.until(() -> model.presentation().hides(Concealed.RESULTS));
 
     assertThat(lab.onFx(exports::pictures)).map(FileFormat::subject).containsExactly("window");

@@ -28,8 +28,7 @@ final class Invariants {
     static Reference of(Presses user, List<String> lectures) {
       var lab = user.window().lab;
       var reference =
-          new Reference(
-              Screen.of(lab), lab.lessons().study().planProperty().get(), new HashMap<>());
+          new Reference(Screen.of(lab), lab.study().planProperty().get(), new HashMap<>());
       for (var press : lectures) {
         do {
           user.find(press).orElseThrow().run();
@@ -97,7 +96,7 @@ final class Invariants {
     var next = lab.presentation().get().next();
     boolean wasInsidePress = isInsidePress();
     var planBefore = plan();
-    var watching = lab.lessons().study().scenes().now();
+    var watching = lab.study().scenes().now();
     boolean awaitsPick = watching.isPresent() && lab.picks().isAwaited();
     hadInterlude = covered == null ? lab.timeline().script().interlude().isPresent() : hadInterlude;
     boolean isAgreed = name.equals("answer yes") || name.equals("answer discard");
@@ -171,12 +170,12 @@ final class Invariants {
     if (now.get("practice").equals("watching")) {
       assertThat(now.get("recording"))
           .as("the run under the practice banner")
-          .isEqualTo(lab.lessons().practice().attemptProperty().get().handout().title());
+          .isEqualTo(lab.study().practice().attemptProperty().get().handout().title());
     }
   }
 
   private StudyPlan plan() {
-    return lab.lessons().study().planProperty().get();
+    return lab.study().planProperty().get();
   }
 
   private void checkStudy(String press, StudyPlan planBefore, Screen before, Screen after) {
@@ -218,7 +217,7 @@ final class Invariants {
             case TRY -> lesson.equals(Optional.of(topic.lesson()));
             case PRACTISE ->
                 lab.modes().get().isSolving()
-                    && topic.problems().equals(Optional.of(lessons.practice().topic()));
+                    && topic.problems().equals(Optional.of(lab.study().practice().topic()));
           };
       case StudyPlan.Next.OtherLesson(var key, _) -> lesson.equals(Optional.of(key));
       case StudyPlan.Next.Done _ -> lessons.viewProperty().get() instanceof Lessons.View.Choice;

@@ -6,6 +6,7 @@ import hearsay.teach.practice.Handout;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
@@ -176,7 +177,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
     found.put("open captioned", () -> openCopy(samples.captioned()));
     found.put("open recording", () -> window.files.open(samples.recording()));
     found.put("open scene", () -> lab.run().present(BundledLecture.REPLICAS, SCENE));
-    var practice = lab.lessons().practice();
+    var practice = lab.study().practice();
     if (screen.has("practice")) {
       found.put("practice close", practice::close);
       found.put("practice check", practice::check);
@@ -185,7 +186,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
     }
     if (screen.get("practice").equals("solving")) {
       found.put("watch", practice::watch);
-      addProblem(lab.lessons(), found);
+      addProblem(lab.study(), found);
     } else {
       addStage(lab, found);
       addLesson(lab.lessons(), found);
@@ -245,7 +246,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
   }
 
   private static void addLesson(Lessons lessons, Map<String, Runnable> found) {
-    LESSONS.forEach(id -> found.put("start " + id, () -> lessons.startBuiltIn(id)));
+    LESSONS.forEach(id -> found.put("start " + id, () -> lessons.opener().resume(id)));
     if (lessons.isPlaying()) {
       found.put("lesson close", lessons::close);
       found.put("lesson list", lessons::choose);
@@ -264,7 +265,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
     for (var id : List.of("lost-updates", "merging", "fifo")) {
       var topic = Course.withId(id).orElseThrow();
       for (var part : topic.parts()) {
-        found.put("study " + part + " " + id, () -> lab.lessons().study().open(topic, part));
+        found.put("study " + part + " " + id, () -> lab.study().open(topic, part));
       }
     }
     if (lab.picks().openChoices() > 0) {
@@ -272,12 +273,12 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
     }
   }
 
-  private static void addProblem(Lessons lessons, Map<String, Runnable> found) {
-    var attempt = lessons.practice().attemptProperty().get();
+  private static void addProblem(Study study, Map<String, Runnable> found) {
+    var attempt = study.practice().attemptProperty().get();
     if (attempt == null || attempt.handout().problem() == null) {
       return;
     }
-    found.put("problem scene", lessons.study()::explainProblem);
+    found.put("problem scene", study::explainProblem);
     found.put(
         SOLVE,
         () -> {
@@ -285,7 +286,7 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
           for (int box = 0; box < answers.size(); box++) {
             attempt.boxes().textProperty(box).set(answers.get(box).answer().text());
           }
-          lessons.practice().check();
+          study.practice().check();
         });
   }
 

@@ -62,7 +62,7 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     this.directory = directory;
     var setup = LabSettings.DEFAULT.start().cluster().withHost(host);
     lab = new LabViewModel(Cluster.start(setup), LabSettings.DEFAULT);
-    lab.lessons().useSeed(1);
+    lab.lessons().opener().assign(1, "");
     lab.modes().setDialogs(this);
     stage.setScene(new Scene(new Pane()));
     files =
