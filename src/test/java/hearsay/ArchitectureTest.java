@@ -151,8 +151,10 @@ class ArchitectureTest {
                 + " engine.net.transport engine.wal"),
         Room.of("journal", EVENT + " base.file base.concurrent"),
         Room.of("journal.event", EVENT),
-        Room.of("journal.snapshot", EVENT + " journal.event"),
-        Room.of("journal.verdict", EVENT + " journal.event journal.snapshot"),
+        Room.of("journal.snapshot", EVENT + " journal.event journal.sides"),
+        Room.of(
+            "journal.verdict",
+            EVENT + " journal.event journal.sides journal.snapshot journal.fold journal.text"),
         Room.of(
             "cluster",
             "base.contract engine.crdt engine.protocol engine.node engine.fault base.text"

@@ -1,6 +1,7 @@
 package hearsay.journal;
 
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.lang.ref.SoftReference;
 import java.util.List;
@@ -96,7 +97,7 @@ final class SnapshotHistory {
 
   private static ClusterSnapshot fold(ClusterSnapshot start, List<JournalEntry> entries) {
     try {
-      return start.with(entries);
+      return ClusterFold.apply(start, entries);
     } catch (RuntimeException e) {
       return foldSkippingFailures(start, entries);
     }
@@ -109,10 +110,10 @@ final class SnapshotHistory {
     var snapshot = start;
     for (var entry : entries) {
       try {
-        snapshot = snapshot.with(entry);
+        snapshot = ClusterFold.apply(snapshot, entry);
       } catch (RuntimeException e) {
         LOG.error("cannot apply journal event {}: {}", entry.position(), entry.event(), e);
-        snapshot = snapshot.skipping(entry);
+        snapshot = ClusterFold.skip(snapshot, entry);
       }
     }
     return snapshot;

@@ -5,6 +5,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Seat;
 import hearsay.journal.steps.TakenStep;
+import hearsay.journal.text.SideNames;
 import hearsay.story.Insertion;
 import hearsay.story.Lecture;
 import hearsay.story.Renaming;
@@ -61,7 +62,7 @@ public record Renamer(Script script) {
   public static String sideName(ClusterSnapshot now, String node) {
     return now.groups().stream()
         .filter(it -> it.members().contains(node))
-        .flatMap(it -> it.givenName(now).stream())
+        .flatMap(it -> SideNames.given(it, now).stream())
         .map(it -> it.replaceAll("\\p{Cf}", ""))
         .findFirst()
         .orElse("");

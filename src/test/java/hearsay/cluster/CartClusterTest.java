@@ -29,6 +29,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -173,7 +174,8 @@ class CartClusterTest {
             new JournalEvent.ClockChanged("n1", Long.MIN_VALUE));
 
     for (var edit : edits) {
-      var edited = now.with(List.of(new JournalEntry(now.position(), now.atNanos(), 0, edit)));
+      var edited =
+          ClusterFold.apply(now, List.of(new JournalEntry(now.position(), now.atNanos(), 0, edit)));
 
       assertThatIllegalArgumentException()
           .isThrownBy(() -> clusters.add(Clusters.resume(edited, cluster.settings())))

@@ -13,6 +13,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -77,7 +78,7 @@ class ResumeSimulationTest {
         Simulation.demonstrate(Counterexample.find(InjectedBug.EARLY_ACK).orElseThrow().schedule());
     var then = ClusterSnapshot.EMPTY;
     while (then.down().isEmpty()) {
-      then = then.with(entries.get((int) then.position()));
+      then = ClusterFold.apply(then, entries.get((int) then.position()));
     }
 
     try (var resumed = Clusters.resume(then, ClusterSettings.of(1).withLog(true))) {

@@ -1,6 +1,7 @@
 package hearsay.journal;
 
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ final class FreshFold {
   private final List<ClusterSnapshot> snapshots = new ArrayList<>(List.of(ClusterSnapshot.EMPTY));
 
   FreshFold(List<JournalEntry> entries) {
-    entries.forEach(entry -> snapshots.add(snapshots.getLast().with(entry)));
+    entries.forEach(entry -> snapshots.add(ClusterFold.apply(snapshots.getLast(), entry)));
   }
 
   ClusterSnapshot at(long position) {

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LostUpdates;
 import hearsay.journal.snapshot.PnOperations;
@@ -31,7 +32,7 @@ public final class Hindsight {
   }
 
   private void take(JournalEntry entry) {
-    var after = before.with(entry);
+    var after = ClusterFold.apply(before, entry);
     var verdict = Verdict.of(after);
     if (entry.event() instanceof JournalEvent.FrameDelivered delivered) {
       inkIsWhatChangesItsReceiver(delivered);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Random;
@@ -27,7 +28,7 @@ class JournalCursorTest {
 
     @Override
     public void accept(JournalEntry entry) {
-      known = known.with(List.of(entry));
+      known = ClusterFold.apply(known, List.of(entry));
     }
   }
 

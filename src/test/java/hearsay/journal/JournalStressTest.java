@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -52,7 +53,7 @@ class JournalStressTest {
     assertThat(journal.end()).isEqualTo(1 + (long) WRITERS * ENTRIES);
     assertThat(journal.begin()).isPositive();
     var kept = journal.read(journal.begin(), Integer.MAX_VALUE);
-    assertThat(journal.latest()).isEqualTo(journal.base().with(kept));
+    assertThat(journal.latest()).isEqualTo(ClusterFold.apply(journal.base(), kept));
   }
 
   private void write(int seed) {
@@ -90,7 +91,9 @@ class JournalStressTest {
         var later = entries.getLast().position() + 1;
         var direct = journal.snapshotAt(later);
         if (direct.position() == later) {
-          assertThat(snapshot.with(entries)).as("seed %d, from %d", seed, from).isEqualTo(direct);
+          assertThat(ClusterFold.apply(snapshot, entries))
+              .as("seed %d, from %d", seed, from)
+              .isEqualTo(direct);
         }
       }
       assertThat(journal.latest().position()).isGreaterThanOrEqualTo(end);

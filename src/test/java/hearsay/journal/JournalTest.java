@@ -9,6 +9,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ class JournalTest {
 
     var snapshot = ClusterSnapshot.EMPTY;
     for (var entry : story.entries()) {
-      snapshot = snapshot.with(entry);
+      snapshot = ClusterFold.apply(snapshot, entry);
     }
 
     assertThat(snapshot).as("seed %d", seed).isEqualTo(story.snapshot());

@@ -8,6 +8,7 @@ import hearsay.base.contract.ContractViolation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Random;
@@ -20,7 +21,7 @@ class RecordedJournalTest {
 
   private static Journal recordedFrom(int first, List<JournalEntry> entries) {
     return Journal.recorded(
-        ClusterSnapshot.EMPTY.with(entries.subList(0, first)),
+        ClusterFold.apply(ClusterSnapshot.EMPTY, entries.subList(0, first)),
         entries.subList(first, entries.size()));
   }
 

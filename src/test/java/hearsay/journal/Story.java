@@ -18,6 +18,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -112,7 +113,7 @@ public final class Story {
   }
 
   public ClusterSnapshot snapshot() {
-    latest = latest.with(entries.subList((int) latest.position(), entries.size()));
+    latest = ClusterFold.apply(latest, entries.subList((int) latest.position(), entries.size()));
     return latest;
   }
 

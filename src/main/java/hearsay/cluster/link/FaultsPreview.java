@@ -6,6 +6,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.FaultText;
 import hearsay.journal.text.SideNames;
@@ -174,7 +175,8 @@ public record FaultsPreview(String caption, List<String> lines) {
 
   private static void addGroups(ClusterSnapshot now, List<Change> changes, List<String> lines) {
     var after =
-        now.with(
+        ClusterFold.apply(
+            now,
             changes.stream()
                 .filter(change -> isPassable(change.before()) != isPassable(change.after()))
                 .map(change -> new JournalEvent.LinkFaultsChanged(change.link(), change.after()))

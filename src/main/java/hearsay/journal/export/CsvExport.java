@@ -3,6 +3,7 @@ package hearsay.journal.export;
 import hearsay.base.text.CsvLine;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -33,7 +34,7 @@ final class CsvExport {
     table.row(range.startSeconds());
     range.forEach(entry -> {
       var before = table.snapshot;
-      table.snapshot = before.with(entry);
+      table.snapshot = ClusterFold.apply(before, entry);
       if (table.snapshot.nodes() != before.nodes()
           || (entry.event() instanceof JournalEvent.LinkEvent && before.hasSeenExternal())) {
         table.row(range.seconds(entry));

@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
@@ -50,7 +51,7 @@ final class ReplayCheck {
 
   void finish() throws SessionException {
     try {
-      var next = snapshot.with(entries);
+      var next = ClusterFold.apply(snapshot, entries);
       if (!entries.isEmpty()) {
         check(next, lines.getLast());
       }
@@ -75,7 +76,7 @@ final class ReplayCheck {
     var before = snapshot;
     for (int i = 0; i < entries.size(); i++) {
       try {
-        before = before.with(entries.get(i));
+        before = ClusterFold.apply(before, entries.get(i));
       } catch (RuntimeException e) {
         return impossible(lines.get(i), e);
       }

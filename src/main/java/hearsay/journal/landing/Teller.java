@@ -7,6 +7,7 @@ import hearsay.journal.event.NetworkChanges;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Step;
 import hearsay.journal.landing.Landing.Outcome;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.Exchange;
 import java.util.HashSet;
@@ -238,7 +239,7 @@ final class Teller {
       newcomers.clear();
     } else if (event instanceof JournalEvent.ClusterStarted start) {
       isBuiltInCounter = start.rule().isStateBasedCounter();
-      clockRate = ClusterSnapshot.EMPTY.with(entry).clockRate();
+      clockRate = ClusterFold.apply(ClusterSnapshot.EMPTY, entry).clockRate();
     } else if (event instanceof JournalEvent.PaceChanged pace) {
       clockRate = pace.clockRate();
     } else if (event instanceof JournalEvent.DeliveryChanged mode) {

@@ -35,7 +35,7 @@ final class SideRows {
     var title =
         merge.now().groups().size() == 1
             ? Optional.of(SideNames.title(before, group))
-            : group.givenName(before);
+            : SideNames.given(group, before);
     var name = title.orElse(nodes);
     return new Row(name, name.equals(nodes) ? "" : nodes, group.index(), cells, value);
   }

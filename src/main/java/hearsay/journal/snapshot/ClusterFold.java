@@ -1,5 +1,7 @@
 package hearsay.journal.snapshot;
 
+import static java.util.stream.Collectors.toMap;
+
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 
 /// A mutable builder that applies journal entries to a snapshot. Not thread-safe.
-final class ClusterFold {
+public final class ClusterFold {
   /// The maximum message delay in cluster time. A longer delay is simulated by slowing the clock.
   private static final long LONGEST_HOP_NANOS = 40_000_000L;
 
@@ -42,7 +44,7 @@ final class ClusterFold {
   private @Nullable RequestFold requests;
   private @Nullable GossipFold gossip;
 
-  ClusterFold(ClusterSnapshot start) {
+  private ClusterFold(ClusterSnapshot start) {
     position = start.position();
     atNanos = start.atNanos();
     rule = start.rule();
@@ -60,7 +62,27 @@ final class ClusterFold {
     gossip = start.trackedRounds() == null ? null : new GossipFold(start.rounds());
   }
 
-  ClusterSnapshot snapshot() {
+  /// Returns a snapshot with the entry applied. Many entries are faster to apply at once.
+  public static ClusterSnapshot apply(ClusterSnapshot start, JournalEntry entry) {
+    var fold = new ClusterFold(start);
+    fold.accept(entry);
+    return fold.snapshot();
+  }
+
+  /// Returns a snapshot whose position and time are just after `entry`, without applying its event.
+  public static ClusterSnapshot skip(ClusterSnapshot start, JournalEntry entry) {
+    var fold = new ClusterFold(start);
+    fold.skip(entry);
+    return fold.snapshot();
+  }
+
+  public static ClusterSnapshot apply(ClusterSnapshot start, Iterable<JournalEntry> entries) {
+    var fold = new ClusterFold(start);
+    entries.forEach(fold::accept);
+    return fold.snapshot();
+  }
+
+  private ClusterSnapshot snapshot() {
     return new ClusterSnapshot(
         position,
         atNanos,
@@ -80,7 +102,7 @@ final class ClusterFold {
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
-  void accept(JournalEntry entry) {
+  private void accept(JournalEntry entry) {
     long beforeNanos = atNanos;
     atNanos = entry.atNanos();
     var groups = reachability.groups();
@@ -101,7 +123,7 @@ final class ClusterFold {
     }
   }
 
-  void skip(JournalEntry entry) {
+  private void skip(JournalEntry entry) {
     atNanos = entry.atNanos();
     position = entry.position() + 1;
   }
@@ -479,7 +501,9 @@ final class ClusterFold {
   }
 
   private void regroup() {
-    reachability = reachability.rebuilt(nodes.localNodes(), links.links().values());
+    var running =
+        nodes.localNodes().stream().collect(toMap(NodeSnapshot::name, NodeSnapshot::isRunning));
+    reachability = reachability.rebuilt(running, links.links(), LinkSnapshot::isPassable);
   }
 
   private void deliveryChanged(boolean isManual) {

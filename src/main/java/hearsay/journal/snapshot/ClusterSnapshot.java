@@ -13,7 +13,6 @@ import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationLedger;
@@ -63,7 +62,7 @@ public record ClusterSnapshot(
     @Nullable Requests trackedRequests,
     @Nullable GossipRounds trackedRounds) {
 
-  static final long NANOS_PER_MILLI = 1_000_000;
+  public static final long NANOS_PER_MILLI = 1_000_000;
 
   public static final ClusterSnapshot EMPTY =
       new ClusterSnapshot(
@@ -82,26 +81,6 @@ public record ClusterSnapshot(
           Reachability.EMPTY,
           null,
           null);
-
-  /// Returns a snapshot with the entry applied. To apply many entries, [#with(Iterable)] is faster.
-  public ClusterSnapshot with(JournalEntry entry) {
-    var fold = new ClusterFold(this);
-    fold.accept(entry);
-    return fold.snapshot();
-  }
-
-  /// Returns a snapshot whose position and time are just after `entry`, without applying its event.
-  public ClusterSnapshot skipping(JournalEntry entry) {
-    var fold = new ClusterFold(this);
-    fold.skip(entry);
-    return fold.snapshot();
-  }
-
-  public ClusterSnapshot with(Iterable<JournalEntry> entries) {
-    var fold = new ClusterFold(this);
-    entries.forEach(fold::accept);
-    return fold.snapshot();
-  }
 
   /// Returns the name of a [custom][Rule#isCustom] rule, or an empty string for a built-in one.
   public String ruleName() {
@@ -172,7 +151,7 @@ public record ClusterSnapshot(
   }
 
   @SuppressWarnings("ReferenceEquality") // both nodes come from the same map
-  static String displayName(Map<String, NodeSnapshot> nodes, String node) {
+  public static String displayName(Map<String, NodeSnapshot> nodes, String node) {
     var shown = nodes.get(node);
     if (shown == null || (shown.isExternal() && shown.reported() == null)) {
       return node;

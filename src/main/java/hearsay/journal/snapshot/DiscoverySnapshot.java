@@ -63,32 +63,32 @@ public record DiscoverySnapshot(
         && !contacts.values().stream().allMatch(Contact::isCrash);
   }
 
-  boolean isRegistered(String own) {
+  public boolean isRegistered(String own) {
     var contact = contacts.get(own);
     return contact != null && contact.isRegistered();
   }
 
-  DiscoverySnapshot withRunning(boolean runs) {
+  public DiscoverySnapshot withRunning(boolean runs) {
     return new DiscoverySnapshot(url, isEmbedded, runs, note, contacts, listed, newcomers);
   }
 
-  DiscoverySnapshot withContact(String node, Contact contact) {
+  public DiscoverySnapshot withContact(String node, Contact contact) {
     return withContacts(contacts.plus(node, contact));
   }
 
-  DiscoverySnapshot withContacts(PMap<String, Contact> changed) {
+  public DiscoverySnapshot withContacts(PMap<String, Contact> changed) {
     return new DiscoverySnapshot(url, isEmbedded, isRunning, note, changed, listed, newcomers);
   }
 
-  DiscoverySnapshot withListed(PSet<String> names) {
+  public DiscoverySnapshot withListed(PSet<String> names) {
     return new DiscoverySnapshot(url, isEmbedded, isRunning, note, contacts, names, newcomers);
   }
 
-  DiscoverySnapshot withNewcomers(PSet<String> names) {
+  public DiscoverySnapshot withNewcomers(PSet<String> names) {
     return new DiscoverySnapshot(url, isEmbedded, isRunning, note, contacts, listed, names);
   }
 
-  DiscoverySnapshot withoutRegistrations() {
+  public DiscoverySnapshot withoutRegistrations() {
     var unknown = new HashMap<String, Contact>();
     contacts.forEach((node, contact) -> unknown.put(node, contact.unregistered()));
     return withContacts(HashTreePMap.from(unknown)).withListed(HashTreePSet.empty());
@@ -104,7 +104,7 @@ public record DiscoverySnapshot(
     private static final Detail LAPSES = Detail.of("discovery.crashed");
 
     /// Returns a placeholder contact for a crashed node. The node's registration will later expire.
-    static Contact ofCrash(long atNanos) {
+    public static Contact ofCrash(long atNanos) {
       return new Contact(JournalEvent.DiscoveryRequest.HEARTBEAT, false, LAPSES, atNanos, false);
     }
 

@@ -46,7 +46,7 @@ public record Environment(
     this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null, null, null);
   }
 
-  static Environment of(JournalEvent.ClusterStarted start) {
+  public static Environment of(JournalEvent.ClusterStarted start) {
     return new Environment(
         start.isLogged(),
         false,

@@ -2,7 +2,7 @@ package hearsay.journal.snapshot;
 
 /// What has become of one call in a gossip round, and of its reply.
 public record GossipCall(Progress call, Progress reply) {
-  static final GossipCall NONE = new GossipCall(Progress.NONE, Progress.NONE);
+  public static final GossipCall NONE = new GossipCall(Progress.NONE, Progress.NONE);
 
   /// A message only advances in this order, so a duplicate cannot undo what its original did.
   public enum Progress {

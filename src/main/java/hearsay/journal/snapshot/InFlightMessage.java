@@ -40,7 +40,7 @@ public record InFlightMessage(
   }
 
   /// Returns this message, or a duplicate of it, as the event describes it.
-  InFlightMessage held(JournalEvent.FrameHeld event) {
+  public InFlightMessage held(JournalEvent.FrameHeld event) {
     return new InFlightMessage(
         event.frame(),
         link,
@@ -54,7 +54,7 @@ public record InFlightMessage(
         event.name());
   }
 
-  boolean hasUpdatesFor(NodeSnapshot node) {
+  public boolean hasUpdatesFor(NodeSnapshot node) {
     return !PnOperations.of(node.state()).covers(PnOperations.carried(message));
   }
 }

@@ -81,7 +81,7 @@ final class LinkFold {
     if (sender == null) {
       return;
     }
-    var fresh = EagerPushSet.of(sender.pushes()).unknownActors(delta);
+    var fresh = sender.unknownActors(delta);
     if (!fresh.isEmpty()) {
       links.put(link, sender.pushing(fresh, true));
     }

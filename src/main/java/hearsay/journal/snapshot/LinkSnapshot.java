@@ -2,9 +2,11 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.Link;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -48,7 +50,7 @@ public record LinkSnapshot(
     static final Traffic NONE =
         new Traffic(0, 0, 0, 0, 0, 0, HashTreePMap.empty(), 0, Latency.NONE);
 
-    Traffic sent(int bytes) {
+    public Traffic sent(int bytes) {
       return new Traffic(
           framesSent + 1,
           framesDelivered,
@@ -61,7 +63,7 @@ public record LinkSnapshot(
           latency);
     }
 
-    Traffic delivered(boolean changedState, long atNanos, Latency measured) {
+    public Traffic delivered(boolean changedState, long atNanos, Latency measured) {
       return new Traffic(
           framesSent,
           framesDelivered + 1,
@@ -74,7 +76,7 @@ public record LinkSnapshot(
           measured);
     }
 
-    Traffic lost(Detail reason, boolean wasSent) {
+    public Traffic lost(Detail reason, boolean wasSent) {
       return new Traffic(
           framesSent,
           framesDelivered,
@@ -123,52 +125,57 @@ public record LinkSnapshot(
     return sockets.isEmpty() && faults.equals(LinkFaults.NONE) && traffic.equals(Traffic.NONE);
   }
 
-  LinkSnapshot withFaults(LinkFaults newFaults) {
+  public LinkSnapshot withFaults(LinkFaults newFaults) {
     return new LinkSnapshot(link, newFaults, sockets, traffic, pushes);
   }
 
-  LinkSnapshot opened(SocketSnapshot socket) {
+  public LinkSnapshot opened(SocketSnapshot socket) {
     return new LinkSnapshot(
         link, faults, sockets.plus(socket.connection(), socket), traffic, pushes);
   }
 
-  LinkSnapshot closed(long connection) {
+  public LinkSnapshot closed(long connection) {
     return new LinkSnapshot(link, faults, sockets.minus(connection), traffic, pushes);
   }
 
-  LinkSnapshot sent(long connection, int bytes) {
+  public LinkSnapshot sent(long connection, int bytes) {
     var socket = sockets.get(connection);
     var counted = socket == null ? sockets : sockets.plus(connection, socket.sent(bytes));
     return new LinkSnapshot(link, faults, counted, traffic.sent(bytes), pushes);
   }
 
   /// Counts a delivered message. `tookNanos` is the latency in real time, or null if unknown.
-  LinkSnapshot delivered(boolean changedState, @Nullable Long tookNanos, long atNanos) {
+  public LinkSnapshot delivered(boolean changedState, @Nullable Long tookNanos, long atNanos) {
     var latency = tookNanos == null ? traffic.latency() : traffic.latency().with(tookNanos);
     return new LinkSnapshot(
         link, faults, sockets, traffic.delivered(changedState, atNanos, latency), pushes);
   }
 
-  LinkSnapshot lost(Detail reason, boolean wasSent) {
+  public LinkSnapshot lost(Detail reason, boolean wasSent) {
     return new LinkSnapshot(link, faults, sockets, traffic.lost(reason, wasSent), pushes);
   }
 
   /// Counts an injected duplicate, which adds no bytes on the wire.
-  LinkSnapshot duplicated() {
+  public LinkSnapshot duplicated() {
     return new LinkSnapshot(link, faults, sockets, traffic.sent(0), pushes);
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
-  LinkSnapshot pushing(Collection<ActorId> actors, boolean isEager) {
+  public LinkSnapshot pushing(Collection<ActorId> actors, boolean isEager) {
     var changed = EagerPushSet.of(pushes).with(actors, isEager);
     return changed == pushes ? this : new LinkSnapshot(link, faults, sockets, traffic, changed);
   }
 
-  LinkSnapshot disconnected() {
+  /// Returns the replica IDs in `delta` for which [#pushes] has no entry.
+  public List<ActorId> unknownActors(PnCounter delta) {
+    return EagerPushSet.of(pushes).unknownActors(delta);
+  }
+
+  public LinkSnapshot disconnected() {
     return new LinkSnapshot(link, faults, HashTreePMap.empty(), traffic, EagerPushSet.NONE);
   }
 
-  LinkSnapshot withoutTrees() {
+  public LinkSnapshot withoutTrees() {
     return pushes.isEmpty()
         ? this
         : new LinkSnapshot(link, faults, sockets, traffic, EagerPushSet.NONE);

@@ -29,7 +29,7 @@ public final class LostUpdates {
   private LostUpdates() {}
 
   /// Recomputes the lost operations. Returns the given `Lineages` instance if nothing has changed.
-  static Lineages recompute(
+  public static Lineages recompute(
       Lineages lineages,
       Collection<NodeSnapshot> nodes,
       Collection<InFlightMessage> flights,

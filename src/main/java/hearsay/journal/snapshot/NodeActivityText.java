@@ -11,13 +11,13 @@ import java.math.BigInteger;
 import org.jspecify.annotations.Nullable;
 
 /// The texts that describe a node's latest event on the node's card.
-final class NodeActivityText {
+public final class NodeActivityText {
 
-  static final Detail SILENT = Detail.of("card.silent");
+  public static final Detail SILENT = Detail.of("card.silent");
 
   private NodeActivityText() {}
 
-  static Detail clicked(Operation operation) {
+  public static Detail clicked(Operation operation) {
     return Detail.of(
         "card.clicked",
         switch (operation) {
@@ -27,15 +27,15 @@ final class NodeActivityText {
         });
   }
 
-  static Detail counted(Tally tally) {
+  public static Detail counted(Tally tally) {
     return Detail.of("card.counted", Language.inEnglish(() -> NodeNames.signed(tally)));
   }
 
-  static Detail refused(Detail reason) {
+  public static Detail refused(Detail reason) {
     return Detail.of("card.refused", reason);
   }
 
-  static Detail started(boolean isRestart, boolean isEmpty, boolean hasAmnesia) {
+  public static Detail started(boolean isRestart, boolean isEmpty, boolean hasAmnesia) {
     if (!isRestart) {
       return Detail.NONE;
     }
@@ -46,15 +46,15 @@ final class NodeActivityText {
 
   /// Describes a recovery from the log. The version is prefixed with "v" so that it is not mistaken
   /// for a counter value.
-  static Detail recovered(BigInteger version, boolean isDamaged) {
+  public static Detail recovered(BigInteger version, boolean isDamaged) {
     return Detail.of(isDamaged ? "card.torn" : "card.log", "v" + version);
   }
 
-  static Detail inDoubt(Tally tally, Detail reason) {
+  public static Detail inDoubt(Tally tally, Detail reason) {
     return Detail.of("card.doubt", Language.inEnglish(() -> NodeNames.signed(tally)), reason);
   }
 
-  static Detail received(String from) {
+  public static Detail received(String from) {
     return Detail.of("card.heard", from);
   }
 
@@ -65,7 +65,7 @@ final class NodeActivityText {
   }
 
   /// Describes a rejected message in text that fits on a node card. `message` is null if unknown.
-  static Detail frameRefused(String from, @Nullable Message message) {
+  public static Detail frameRefused(String from, @Nullable Message message) {
     var state = message == null ? null : LostUpdates.carried(message);
     return state == null
         ? Detail.of("card.refused.state", from)

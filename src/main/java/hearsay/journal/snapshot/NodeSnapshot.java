@@ -119,9 +119,23 @@ public record NodeSnapshot(
   }
 
   public NodeSnapshot withState(ReplicaState other) {
-    var draft = new NodeDraft(this);
-    draft.state = other;
-    return draft.snapshot();
+    return new NodeSnapshot(
+        name,
+        address,
+        actor,
+        lifecycle,
+        other,
+        reported,
+        activity,
+        activityAtNanos,
+        lastRoundAtNanos,
+        nextRoundAtNanos,
+        peers,
+        lost,
+        logTail,
+        writtenNanos,
+        clockOffset,
+        erased);
   }
 
   /// Whether merging `sent` would change this node's state under the given injected bug.

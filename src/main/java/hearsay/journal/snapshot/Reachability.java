@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
@@ -28,7 +29,7 @@ public final class Reachability {
   /// A cut link that would connect two partition sides if healed.
   public record Bridge(int one, int other, Link link) {}
 
-  static final Reachability EMPTY =
+  public static final Reachability EMPTY =
       new Reachability(
           List.of(),
           Map.of(),
@@ -71,25 +72,28 @@ public final class Reachability {
   }
 
   /// Replaces all nodes and links, preserving the labels of partition sides where possible.
-  Reachability rebuilt(List<NodeSnapshot> nodes, Iterable<LinkSnapshot> links) {
-    var newNames = nodes.stream().map(NodeSnapshot::name).sorted(NodeNames.ORDER).toList();
+  ///
+  /// @param nodes whether each node runs, by name
+  public <T> Reachability rebuilt(
+      Map<String, Boolean> nodes, Map<Link, T> links, Predicate<T> isPassable) {
+    var newNames = nodes.keySet().stream().sorted(NodeNames.ORDER).toList();
     var newIndexes = new HashMap<String, Integer>();
     newNames.forEach(name -> newIndexes.put(name, newIndexes.size()));
     var newLinked = rows(newNames.size());
     var newOut = rows(newNames.size());
     var newIn = rows(newNames.size());
-    for (var link : links) {
-      var from = newIndexes.get(link.link().from());
-      var to = newIndexes.get(link.link().to());
+    for (var link : links.entrySet()) {
+      var from = newIndexes.get(link.getKey().from());
+      var to = newIndexes.get(link.getKey().to());
       if (from != null && to != null) {
         newLinked[from].set(to);
-        newOut[from].set(to, link.isPassable());
-        newIn[to].set(from, link.isPassable());
+        boolean isOpen = isPassable.test(link.getValue());
+        newOut[from].set(to, isOpen);
+        newIn[to].set(from, isOpen);
       }
     }
     var newRunning = new BitSet();
-    nodes.forEach(
-        node -> newRunning.set(newIndexes.getOrDefault(node.name(), 0), node.isRunning()));
+    nodes.forEach((name, runs) -> newRunning.set(newIndexes.getOrDefault(name, 0), runs));
     var rebuilt =
         new Reachability(
             newNames,
@@ -103,11 +107,11 @@ public final class Reachability {
     return rebuilt.grouped(rebuilt.reaches());
   }
 
-  boolean contains(String name) {
+  public boolean contains(String name) {
     return indexes.containsKey(name);
   }
 
-  Reachability withRunning(String name, boolean runs) {
+  public Reachability withRunning(String name, boolean runs) {
     var index = indexes.get(name);
     if (index == null || running.get(index) == runs) {
       return this;
@@ -117,7 +121,7 @@ public final class Reachability {
     return new Reachability(names, indexes, linked, out, in, changed, reaches, groups).regrouped();
   }
 
-  Reachability withLink(Link link, boolean isPassable) {
+  public Reachability withLink(Link link, boolean isPassable) {
     var from = indexes.get(link.from());
     var to = indexes.get(link.to());
     if (from == null || to == null || out[from].get(to) == isPassable) {
@@ -144,7 +148,7 @@ public final class Reachability {
 
   /// Notes that a step has ended. A `split` may give the sides new letters and a new order.
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
-  Reachability after(Step step) {
+  public Reachability after(Step step) {
     var next = step instanceof Step.Split split ? withSplit(split.groups()) : this;
     var settled = next.groups.afterStep();
     return settled == next.groups ? next : next.with(settled);
@@ -168,11 +172,11 @@ public final class Reachability {
     return new UsualPlaces(indexes, !isAtAnEnd);
   }
 
-  List<Seat> seats() {
+  public List<Seat> seats() {
     return groups.seats();
   }
 
-  PVector<Group> groups() {
+  public PVector<Group> groups() {
     return groups.list();
   }
 

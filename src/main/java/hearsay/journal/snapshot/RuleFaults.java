@@ -11,24 +11,24 @@ import org.pcollections.PMap;
 /// @param refusals each node's latest refusal of a state with updates that it lacked. It explains
 ///   why the node is behind for as long as the node lacks one of those updates.
 public record RuleFaults(PMap<String, Detail> latest, PMap<String, Refusal> refusals) {
-  static final RuleFaults NONE = new RuleFaults(HashTreePMap.empty(), HashTreePMap.empty());
+  public static final RuleFaults NONE = new RuleFaults(HashTreePMap.empty(), HashTreePMap.empty());
 
   /// The history of a state that a node could not merge, and the reason.
   public record Refusal(PnCounter history, Detail reason) {}
 
-  RuleFaults failed(String node, Detail reason) {
+  public RuleFaults failed(String node, Detail reason) {
     return new RuleFaults(latest.plus(node, reason), refusals);
   }
 
-  RuleFaults refused(String node, Refusal refusal) {
+  public RuleFaults refused(String node, Refusal refusal) {
     return new RuleFaults(latest, refusals.plus(node, refusal));
   }
 
-  RuleFaults changed(String node) {
+  public RuleFaults changed(String node) {
     return new RuleFaults(latest.minus(node), refusals);
   }
 
-  RuleFaults stopped(String node) {
+  public RuleFaults stopped(String node) {
     return new RuleFaults(latest.minus(node), refusals.minus(node));
   }
 }

@@ -19,7 +19,7 @@ public record SocketSnapshot(
     return localPort == 0 ? "?" : Integer.toString(localPort);
   }
 
-  static SocketSnapshot opened(JournalEvent.SocketOpened event, long atNanos) {
+  public static SocketSnapshot opened(JournalEvent.SocketOpened event, long atNanos) {
     return new SocketSnapshot(
         event.connection(), event.localPort(), atNanos, 0, 0, event.verifiedPeer());
   }

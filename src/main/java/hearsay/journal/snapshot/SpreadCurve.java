@@ -12,7 +12,7 @@ import org.pcollections.PVector;
 /// @param position where in the journal the curve begins, which identifies it
 /// @param points at least one. After [#MAX_POINTS], a new curve begins.
 public record SpreadCurve(long position, PVector<Point> points) {
-  static final int MAX_POINTS = 10_000;
+  public static final int MAX_POINTS = 10_000;
 
   /// The end of a round or, for the first point, the moment of the update. The last three counts
   /// are totals since the update.

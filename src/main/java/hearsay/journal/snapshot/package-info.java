@@ -1,3 +1,2 @@
-/// The cluster's state at a journal position, computed by a deterministic fold over the entries.
-/// Start with [ClusterSnapshot], then [ClusterFold].
+/// The cluster's state at a journal position, and queries about it. Start with [ClusterSnapshot].
 package hearsay.journal.snapshot;

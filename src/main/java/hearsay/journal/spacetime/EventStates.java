@@ -1,6 +1,7 @@
 package hearsay.journal.spacetime;
 
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.Knowledge;
@@ -76,6 +77,8 @@ public final class EventStates {
 
   private ClusterSnapshot snapshotAt(JournalEntry part) {
     var before = snapshotAt.apply(part.position());
-    return before.position() == part.position() ? before.with(part) : ClusterSnapshot.EMPTY;
+    return before.position() == part.position()
+        ? ClusterFold.apply(before, part)
+        : ClusterSnapshot.EMPTY;
   }
 }

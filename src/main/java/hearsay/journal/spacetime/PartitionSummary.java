@@ -4,6 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
+import hearsay.journal.text.SideNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ record PartitionSummary(List<Group> sides, Map<Integer, String> given) {
 
   static PartitionSummary of(List<Group> groups, ClusterSnapshot snapshot) {
     var given = new HashMap<Integer, String>();
-    groups.forEach(side -> side.givenName(snapshot).ifPresent(it -> given.put(side.index(), it)));
+    groups.forEach(
+        side -> SideNames.given(side, snapshot).ifPresent(it -> given.put(side.index(), it)));
     return groups.size() < 2 ? NONE : new PartitionSummary(List.copyOf(groups), Map.copyOf(given));
   }
 

@@ -6,6 +6,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.text.SideNames;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -81,7 +82,7 @@ final class PartitionAnalysis {
 
   private String name(int place) {
     var side = groups.get(place);
-    return side.givenName(snapshot).orElseGet(side::letter);
+    return SideNames.given(side, snapshot).orElseGet(side::letter);
   }
 
   /// Returns the verdict to use if only the given external nodes have the missing operations.

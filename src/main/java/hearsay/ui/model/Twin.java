@@ -40,9 +40,9 @@ import javafx.collections.ObservableMap;
 import javafx.util.Subscription;
 import org.jspecify.annotations.Nullable;
 
-/// The comparison view, which shows either a recording or a comparison cluster (the twin). The twin
-/// differs from the main cluster in one setting, and every command goes to both clusters. The twin
-/// has its own [LabViewModel], so the usual views can display it. Application thread only.
+/// The comparison view, which shows either a recording or a comparison cluster. That cluster
+/// differs from the main cluster in one setting, and every command goes to both clusters. It has
+/// its own [LabViewModel], so the usual views can display it. Application thread only.
 public final class Twin implements Comparison {
   private static final TwinVariant.OtherEngine BUILT_IN =
       new TwinVariant.OtherEngine(Capabilities.BUILT_IN.name(), Cluster::start);
@@ -255,7 +255,7 @@ public final class Twin implements Comparison {
       shared = Subscription.EMPTY;
       Bindings.unbindContentBidirectional(model.positions(), positions);
       other = null;
-      otherTitle = () -> ""; // the old supplier would retain the twin and its journal
+      otherTitle = () -> ""; // the old supplier would retain the other side and its journal
       isBesidePast = false;
     }
   }
@@ -316,7 +316,7 @@ public final class Twin implements Comparison {
     }
     beside.playback().setHoldTime(showing.wallNanos());
     var at = beside.place();
-    // The twin has different changes, so playing them one by one would drift apart.
+    // The other side has different changes, so playing them one by one would drift apart.
     var isPlaying =
         timeline.playingProperty().get() && timeline.speedProperty().get() != Playback.ONE_BY_ONE;
     if (beside.isLive()
@@ -325,7 +325,7 @@ public final class Twin implements Comparison {
         || (showing.isJump() && showing.fresh().isEmpty())) {
       beside.show(to);
     } else if (to.position() > at.position()
-        // During playback the twin may be one frame ahead.
+        // During playback the other side may be one frame ahead.
         || (to.position() < at.position() && (showing.isJump() || !isPlaying))) {
       beside.seek(to.position());
     }

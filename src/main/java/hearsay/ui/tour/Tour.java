@@ -35,17 +35,17 @@ public final class Tour {
 
   private final int nodes;
   private final Path directory;
-  private final @Nullable Path recording;
+  private final @Nullable Path recordingFile;
   private final Consumer<String> out;
 
   /// Creates a tour of a cluster with [#MIN_NODES] to [#MAX_NODES] nodes.
   ///
-  /// @param recording the file in which to record the first chapter, or null to record nothing
+  /// @param recordingFile the file in which to record the first chapter, or null to record nothing
   /// @param out receives each line of the report
-  public Tour(int nodes, Path directory, @Nullable Path recording, Consumer<String> out) {
+  public Tour(int nodes, Path directory, @Nullable Path recordingFile, Consumer<String> out) {
     this.nodes = nodes;
     this.directory = directory;
-    this.recording = recording;
+    this.recordingFile = recordingFile;
     this.out = out;
   }
 
@@ -76,8 +76,8 @@ public final class Tour {
 
   private boolean play(Rule first, Chapters chapters) throws IOException {
     Screenshots.prepare(directory);
-    if (recording != null) {
-      AtomicFile.checkDestination(recording);
+    if (recordingFile != null) {
+      AtomicFile.checkDestination(recordingFile);
     }
     Platform.startup(() -> Platform.setImplicitExit(false));
     try (var viewModel = new LabViewModel(Cluster.start(cluster(first)), LabSettings.DEFAULT)) {
@@ -121,9 +121,9 @@ public final class Tour {
   }
 
   private void record(LabViewModel viewModel) throws IOException {
-    if (recording != null) {
+    if (recordingFile != null) {
       var session = FxThread.get(() -> viewModel.sessions().current());
-      SessionFile.write(recording, session, progress -> {});
+      SessionFile.write(recordingFile, session, progress -> {});
     }
   }
 

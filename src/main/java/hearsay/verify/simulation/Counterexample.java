@@ -5,6 +5,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.InjectedBugText;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import java.util.ArrayList;
@@ -137,7 +138,7 @@ public record Counterexample(List<String> steps, Schedule schedule, Violation vi
   /// Uses [Verdict] to detect a lost update. The simulation itself would miss the loss, because it
   /// does not check a versioned counter's total.
   private static Optional<Violation> loss(Schedule schedule) {
-    var end = ClusterSnapshot.EMPTY.with(Simulation.record(schedule).entries());
+    var end = ClusterFold.apply(ClusterSnapshot.EMPTY, Simulation.record(schedule).entries());
     return Verdict.of(end) instanceof Verdict.AgreeButWrong wrong
         ? Optional.of(new Violation(Invariant.TOTAL, wrong.text(), end.atNanos(), end.position()))
         : Optional.empty();

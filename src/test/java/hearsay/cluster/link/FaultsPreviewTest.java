@@ -15,6 +15,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.HashMap;
 import java.util.List;
@@ -30,12 +31,14 @@ class FaultsPreviewTest {
   private static ClusterSnapshot mesh(int nodes) {
     var names = new String[nodes];
     var snapshot =
-        ClusterSnapshot.EMPTY.with(
+        ClusterFold.apply(
+            ClusterSnapshot.EMPTY,
             entry(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false)));
     for (var i = 0; i < nodes; i++) {
       names[i] = "n" + (i + 1);
       snapshot =
-          snapshot.with(
+          ClusterFold.apply(
+              snapshot,
               entry(
                   new JournalEvent.NodeStarted(
                       names[i],
@@ -44,7 +47,8 @@ class FaultsPreviewTest {
                       RecoveredState.empty(Rule.PN),
                       false)));
     }
-    return snapshot.with(
+    return ClusterFold.apply(
+        snapshot,
         entry(new JournalEvent.TopologyChanged("mesh", Topology.MESH.links(List.of(names), 1))));
   }
 
@@ -69,7 +73,7 @@ class FaultsPreviewTest {
 
   @Test
   void tellsOfHowManyLinks() {
-    now = now.with(entry(new JournalEvent.LinkFaultsChanged(LINK, LATE)));
+    now = ClusterFold.apply(now, entry(new JournalEvent.LinkFaultsChanged(LINK, LATE)));
 
     assertThat(all(LATE).lines()).containsExactly("5 of 6 directions: latency 0 ms → 200 ms");
     assertThat(all(LinkFaults.NONE).lines()).containsExactly("n1→n2: latency 200 ms → 0 ms");
@@ -119,7 +123,8 @@ class FaultsPreviewTest {
   @Test
   void healingJoins() {
     now = mesh(2);
-    now = now.with(entry(new JournalEvent.LinkFaultsChanged(LINK, LinkFaults.SEVERED)));
+    now =
+        ClusterFold.apply(now, entry(new JournalEvent.LinkFaultsChanged(LINK, LinkFaults.SEVERED)));
 
     var preview = FaultsPreview.of(now, Map.of(LINK, LinkFaults.NONE));
 
@@ -129,7 +134,8 @@ class FaultsPreviewTest {
   @Test
   void countsTheFramesThatACutLoses() {
     now =
-        now.with(
+        ClusterFold.apply(
+            now,
             entry(
                 new JournalEvent.FrameSent(
                     new FrameKey(1, 1, 0), LINK, new Message.Prune(List.of()), 20)));
@@ -148,7 +154,7 @@ class FaultsPreviewTest {
 
   @Test
   void timesAreThoseThatAreSeen() {
-    now = now.with(entry(new JournalEvent.PaceChanged(1_200_000_000, 0.1)));
+    now = ClusterFold.apply(now, entry(new JournalEvent.PaceChanged(1_200_000_000, 0.1)));
 
     var preview = FaultsPreview.of(now, Map.of(LINK, LATE, LINK.reversed(), LATE));
 

@@ -10,6 +10,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Set;
@@ -111,7 +112,7 @@ class ForeignNodesTest {
     foreign.opened(-2, STRANGER, "n1");
     foreign.opened(-3, STRANGER, "n2");
 
-    var snapshot = ClusterSnapshot.EMPTY.with(journal.read(0, Integer.MAX_VALUE));
+    var snapshot = ClusterFold.apply(ClusterSnapshot.EMPTY, journal.read(0, Integer.MAX_VALUE));
     assertThat(foreign.links())
         .containsExactlyInAnyOrder(
             new Link("n1", NAME), new Link(NAME, "n1"), new Link("n2", NAME), new Link(NAME, "n2"));

@@ -11,6 +11,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.time.Duration;
@@ -64,7 +65,7 @@ final class LiveRun implements AutoCloseable {
     var moments = new ArrayList<Moment>();
     var now = ClusterSnapshot.EMPTY;
     for (var entry : JournalPages.forward(journal(), 0, journal().end()).toList()) {
-      now = now.with(entry);
+      now = ClusterFold.apply(now, entry);
       moments.add(new Moment(entry, now, finder.at(journal(), now, now.atNanos(), tellsRoutine)));
     }
     return moments;

@@ -138,7 +138,8 @@ class GroupsTest {
     var story = mesh("n1", "n2", "n3");
     var before = story.snapshot();
     var after =
-        before.with(
+        ClusterFold.apply(
+            before,
             story.sever("n1", "n2").tell("n2", "n3").entries().subList(5, story.entries().size()));
 
     assertThat(after.groups()).isSameAs(before.groups());

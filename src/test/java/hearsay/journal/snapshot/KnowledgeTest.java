@@ -73,7 +73,9 @@ class KnowledgeTest {
     for (int count = 1; count <= OperationLedger.MAX_RECENT + 1; count++) {
       var after = state.plus(replica, 2, 1);
       var batch = new JournalEvent.OperationsApplied("n1", 2, 1, state, after);
-      snapshot = snapshot.with(new JournalEntry(snapshot.position(), snapshot.atNanos(), 0, batch));
+      snapshot =
+          ClusterFold.apply(
+              snapshot, new JournalEntry(snapshot.position(), snapshot.atNanos(), 0, batch));
       state = after;
       if (count == 2) {
         assertThat(versions(snapshot)).isEqualTo("200 010 000");

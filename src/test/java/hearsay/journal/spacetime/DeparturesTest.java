@@ -13,6 +13,7 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -75,7 +76,8 @@ class DeparturesTest {
     var entries = story.entries();
     var index =
         new DiagramIndex(
-            ClusterSnapshot.EMPTY, at -> ClusterSnapshot.EMPTY.with(entries.subList(0, (int) at)));
+            ClusterSnapshot.EMPTY,
+            at -> ClusterFold.apply(ClusterSnapshot.EMPTY, entries.subList(0, (int) at)));
     entries.forEach(index::add);
     return index;
   }

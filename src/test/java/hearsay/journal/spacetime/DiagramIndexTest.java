@@ -17,6 +17,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.spacetime.DiagramLoad;
 import hearsay.ui.spacetime.layout.DefaultSpan;
@@ -200,7 +201,7 @@ class DiagramIndexTest {
             at(2, new JournalEvent.NodeRemoved(node)));
     var index = index(entries);
 
-    index.classifyInFlight(ClusterSnapshot.EMPTY.with(entries));
+    index.classifyInFlight(ClusterFold.apply(ClusterSnapshot.EMPTY, entries));
 
     assertThat(index.title(node)).isEqualTo("ada");
   }

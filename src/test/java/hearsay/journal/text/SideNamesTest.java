@@ -28,7 +28,7 @@ class SideNamesTest {
     var now = story.snapshot();
     return List.of(nodes).stream()
         .flatMap(node -> now.groups().stream().filter(side -> side.members().contains(node)))
-        .map(side -> side.givenName(now).orElse("-"))
+        .map(side -> SideNames.given(side, now).orElse("-"))
         .toList();
   }
 

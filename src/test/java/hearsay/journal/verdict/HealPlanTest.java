@@ -8,6 +8,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -64,7 +65,8 @@ class HealPlanTest {
     for (var link : healed) {
       for (var direction : List.of(link, link.reversed())) {
         snapshot =
-            snapshot.with(
+            ClusterFold.apply(
+                snapshot,
                 new JournalEntry(
                     position++,
                     0,

@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.story.Stories;
@@ -84,7 +85,7 @@ class LagTest {
     var journal = Stories.record(rule, "nodes " + (Lag.MANY_NODES + 1) + "; " + story).journal();
     var snapshot = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, Integer.MAX_VALUE)) {
-      snapshot = snapshot.with(entry);
+      snapshot = ClusterFold.apply(snapshot, entry);
 
       assertThat(Lag.of(snapshot).merged()).isEqualTo(PnOperations.join(snapshot.running()));
     }
@@ -113,7 +114,7 @@ class LagTest {
     var snapshot = ClusterSnapshot.EMPTY;
     int spreading = 0;
     for (var entry : entries) {
-      snapshot = snapshot.with(entry);
+      snapshot = ClusterFold.apply(snapshot, entry);
       var behind = Lag.of(snapshot).behind();
       var verdict = Verdict.of(snapshot);
       var where = run + " at " + entry.position();

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
@@ -24,7 +25,7 @@ class VerdictPropertyTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = ClusterSnapshot.EMPTY;
       for (var entry : RandomStory.of(rule, seed, STEPS).entries()) {
-        snapshot = snapshot.with(entry);
+        snapshot = ClusterFold.apply(snapshot, entry);
 
         // The story only counts up, so equal sums mean equal operations.
         assertThat(Verdict.of(snapshot) instanceof Verdict.Converged)
@@ -68,7 +69,7 @@ class VerdictPropertyTest {
     for (long seed = 1; seed <= SEEDS; seed++) {
       var snapshot = ClusterSnapshot.EMPTY;
       for (var entry : RandomStory.of(rule, seed, STEPS).entries()) {
-        snapshot = snapshot.with(entry);
+        snapshot = ClusterFold.apply(snapshot, entry);
         for (var node : snapshot.nodes().values()) {
           assertThat(snapshot.operations().lineages().heldBy(node.name()).size())
               .as("seed %d, position %d, %s", seed, entry.position(), node.name())

@@ -8,6 +8,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.run.PlayedStory;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.graph.link.LinkFrames;
@@ -82,7 +83,7 @@ class RoundGraphTest {
       var pictures = new ArrayList<String>();
       for (var entry : journal.read(journal.begin(), Integer.MAX_VALUE)) {
         var before = journal.snapshotAt(entry.position());
-        var now = before.with(List.of(entry));
+        var now = ClusterFold.apply(before, List.of(entry));
         graph.show(new ShownMoment(before, now, List.of(entry), false, false, now.atNanos(), 0));
         if (entry.event() instanceof JournalEvent.GossipRoundEnded
             || now.position() == journal.end()) {

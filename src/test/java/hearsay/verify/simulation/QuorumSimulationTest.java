@@ -9,6 +9,7 @@ import hearsay.Seeds;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.verify.simulation.Schedule.Constraints;
 import hearsay.verify.simulation.Schedule.Planned;
@@ -88,7 +89,7 @@ class QuorumSimulationTest {
         Simulation.record(
             new Schedule(SimulationSettings.of(3, Rule.PN, true, 1), actions.toList()));
 
-    var seen = ClusterSnapshot.EMPTY.with(outcome.entries()).requests();
+    var seen = ClusterFold.apply(ClusterSnapshot.EMPTY, outcome.entries()).requests();
     assertThat(outcome.violation()).isEmpty();
     assertThat(List.of(seen.confirmed(), seen.unknown(), seen.staleReads(), seen.failedReads()))
         .containsOnly(1L);

@@ -11,6 +11,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.EventText;
 import hearsay.journal.verdict.Verdict;
@@ -76,7 +77,7 @@ class SimulationTest {
     assertThat(outcome.entries())
         .extracting(JournalEntry::event)
         .contains(new JournalEvent.Warned("n1", Detail.of("card.disk.full")));
-    assertThat(ClusterSnapshot.EMPTY.with(outcome.entries()).running())
+    assertThat(ClusterFold.apply(ClusterSnapshot.EMPTY, outcome.entries()).running())
         .allMatch(node -> node.state().asCounter().value().intValueExact() == 2);
   }
 
@@ -179,7 +180,7 @@ class SimulationTest {
                 new Schedule(settings, List.of(new Planned(SECOND, new ScheduledAction.Join()))))
             .entries();
 
-    assertThat(Verdict.of(ClusterSnapshot.EMPTY.with(entries)))
+    assertThat(Verdict.of(ClusterFold.apply(ClusterSnapshot.EMPTY, entries)))
         .isEqualTo(new Verdict.Converged(2, BigInteger.valueOf(3)));
     assertThat(entries.stream().map(JournalEntry::event))
         .filteredOn(JournalEvent.NodeStarted.class::isInstance)
@@ -203,7 +204,7 @@ class SimulationTest {
             .findFirst()
             .orElseThrow();
 
-    var end = ClusterSnapshot.EMPTY.with(Simulation.demonstrate(failing));
+    var end = ClusterFold.apply(ClusterSnapshot.EMPTY, Simulation.demonstrate(failing));
 
     assertThat(Verdict.of(end)).isInstanceOf(Verdict.Converged.class);
   }

@@ -12,6 +12,7 @@ import hearsay.journal.merge.Recovery;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.series.StepSize;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.verdict.Lag;
@@ -240,7 +241,7 @@ final class PageData {
     landings.add(entry, time.millis());
     inside.add(event, shown, time.millis());
     var before = shown;
-    shown = shown.with(entry);
+    shown = ClusterFold.apply(shown, entry);
     captions.add(entry);
     graph.add(event);
     waits.add(event);

@@ -2,6 +2,7 @@ package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
@@ -60,7 +61,7 @@ record StepShot(TakenStep step, long settled, long next, long recordedMillis, lo
     var now = start;
     var entries = JournalPages.forward(journal, start.position(), limit).iterator();
     while (entries.hasNext() && !Settling.isPlayedOut(now)) {
-      now = now.with(entries.next());
+      now = ClusterFold.apply(now, entries.next());
     }
     return now.position();
   }

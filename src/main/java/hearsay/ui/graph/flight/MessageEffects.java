@@ -10,6 +10,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.graph.model.Trail;
@@ -81,7 +82,7 @@ public final class MessageEffects {
           || (entry.event() instanceof JournalEvent.FrameDelivered frame
               && named.contains(frame.frame()))) {
         // Catch up to just before this entry, because earlier entries can change the due time.
-        at = at.with(fresh.subList(folded, i));
+        at = ClusterFold.apply(at, fresh.subList(folded, i));
         folded = i;
       }
       add(at, entry, sends);

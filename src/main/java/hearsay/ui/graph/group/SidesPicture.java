@@ -2,6 +2,7 @@ package hearsay.ui.graph.group;
 
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.merge.ShownSides;
+import hearsay.journal.text.SideNames;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -69,7 +70,7 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
   private static List<Tinted> tinted(ShownSides sides, CardPlan plan) {
     var cards = new ArrayList<Tinted>();
     for (var side : sides.now().external().addToGroups(sides.running())) {
-      var name = side.givenName(sides.origin()).orElse("");
+      var name = SideNames.given(side, sides.origin()).orElse("");
       var boxes =
           NodeNames.sorted(side.members()).stream()
               .flatMap(node -> Stream.ofNullable(plan.boxes().get(node)))

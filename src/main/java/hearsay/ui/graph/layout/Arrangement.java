@@ -5,6 +5,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.Seat;
+import hearsay.journal.text.SideNames;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
@@ -41,7 +42,8 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
         || snapshot.down().stream().anyMatch(it -> fitsNoIsland(it.name(), snapshot))) {
       var hasNames =
           count > 1
-              && snapshot.groups().stream().anyMatch(it -> it.givenName(snapshot).isPresent());
+              && snapshot.groups().stream()
+                  .anyMatch(it -> SideNames.given(it, snapshot).isPresent());
       return new Arrangement(List.of(), 0, hasNames ? top + Island.NAME_TAB : top);
     }
     var groups = snapshot.external().addToGroups(snapshot.groups());

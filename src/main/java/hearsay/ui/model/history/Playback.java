@@ -5,6 +5,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.series.StepSize;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.HashSet;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class Playback {
             ? ahead.stream().limit(next).takeWhile(this::isDue).toList()
             : ahead.subList(0, next + 1);
     if (!fresh.isEmpty()) {
-      snapshot = snapshot.with(fresh);
+      snapshot = ClusterFold.apply(snapshot, fresh);
     }
     if (part == 1) {
       lastDelivery = lastDelivery(ahead.subList(next, ahead.size()));
@@ -190,7 +191,7 @@ public final class Playback {
             .toList();
     var passed = snapshot.isPaused() ? 0 : elapsedNanos * snapshot.clockRate();
     if (!fresh.isEmpty()) {
-      snapshot = snapshot.with(fresh);
+      snapshot = ClusterFold.apply(snapshot, fresh);
     }
     // Clamp to the neighbouring events, so that a message is never drawn past its arrival.
     var next = fresh.size() < ahead.size() ? ahead.get(fresh.size()).atNanos() : snapshot.atNanos();

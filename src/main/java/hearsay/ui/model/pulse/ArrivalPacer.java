@@ -3,6 +3,7 @@ package hearsay.ui.model.pulse;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -81,7 +82,7 @@ public final class ArrivalPacer {
     var released = backlog.subList(0, mayHold ? nextArrival() : backlog.size());
     var fresh = List.copyOf(released);
     released.clear();
-    shown = isHolding() ? shown.with(fresh) : actual.snapshot();
+    shown = isHolding() ? ClusterFold.apply(shown, fresh) : actual.snapshot();
     approachSinceNanos = realNanos;
     return fresh;
   }

@@ -6,6 +6,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -145,7 +146,7 @@ public final class MessageFilter {
     int from = 0;
     for (int to = 1; isWalked && to < entries.size(); to++) {
       if (isCause(entries.get(to)) != isCause(entries.get(to - 1))) {
-        at = at.with(entries.subList(from, to));
+        at = ClusterFold.apply(at, entries.subList(from, to));
         follow(entries.subList(from, to), at);
         from = to;
       }

@@ -116,8 +116,8 @@ public final class Sessions {
   /// The title for exported images. During a comparison, the title includes the main view's
   /// heading.
   public String pictureTitle() {
-    var recording = recordingProperty().get();
-    var name = recording.isEmpty() ? "Hearsay" : recording;
+    var title = recordingProperty().get();
+    var name = title.isEmpty() ? "Hearsay" : title;
     return twin.snapshot().isPresent() ? Direction.isolated(name) + " · " + twin.mainTitle() : name;
   }
 

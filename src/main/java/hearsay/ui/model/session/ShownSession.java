@@ -29,7 +29,7 @@ public final class ShownSession {
   private final Appearance appearance;
   private final ObservableMap<String, double[]> positions;
   private final ObjectProperty<RowOrder> rowOrder;
-  private final LocalizedProperty recording = new LocalizedProperty();
+  private final LocalizedProperty title = new LocalizedProperty();
 
   public ShownSession(
       Timeline timeline,
@@ -44,7 +44,7 @@ public final class ShownSession {
   }
 
   ReadOnlyStringProperty titleProperty() {
-    return recording.property();
+    return title.property();
   }
 
   Session current() {
@@ -86,7 +86,7 @@ public final class ShownSession {
       now.layout().places.forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     }
     rowOrder.set(now.rows());
-    now.title().ifPresentOrElse(recording::set, recording::clear);
+    now.title().ifPresentOrElse(title::set, title::clear);
   }
 
   /// Shows the details, which include the timeline, until the recording is left. That would give

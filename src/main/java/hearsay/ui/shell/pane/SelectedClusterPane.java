@@ -35,20 +35,20 @@ final class SelectedClusterPane extends VBox {
     model.twin().shownProperty().subscribe(this::onTwinChanged);
   }
 
-  private void onTwinChanged(@Nullable LabViewModel twin) {
+  private void onTwinChanged(@Nullable LabViewModel otherSide) {
     subscription.unsubscribe();
-    subscription = Subscription.EMPTY; // even a cancelled subscription refers to the twin
+    subscription = Subscription.EMPTY; // even a cancelled subscription refers to the other side
     other = null;
     getChildren().setAll(own);
-    if (twin != null) {
+    if (otherSide != null) {
       LocalizedBindings.bind(
-          name.textProperty(), model.twin()::otherTitle, twin.snapshotProperty());
+          name.textProperty(), model.twin()::otherTitle, otherSide.snapshotProperty());
       subscription =
           Subscription.combine(
-              watchSelection(model, twin),
-              watchSelection(twin, model),
+              watchSelection(model, otherSide),
+              watchSelection(otherSide, model),
               name.textProperty()::unbind);
-      show(twin);
+      show(otherSide);
     }
   }
 
@@ -73,14 +73,14 @@ final class SelectedClusterPane extends VBox {
     return !(light instanceof SelectionState.Highlight.None);
   }
 
-  private void show(LabViewModel twin) {
+  private void show(LabViewModel otherSide) {
     var isOnlyLit =
-        isHighlighted(twin.selection().highlightProperty().get())
+        isHighlighted(otherSide.selection().highlightProperty().get())
             && model.selection().selectionProperty().get() instanceof Selection.None;
-    if (twin.selection().selectionProperty().get() instanceof Selection.None && !isOnlyLit) {
+    if (otherSide.selection().selectionProperty().get() instanceof Selection.None && !isOnlyLit) {
       getChildren().setAll(own);
     } else {
-      other = other == null ? make(twin) : other;
+      other = other == null ? make(otherSide) : other;
       getChildren().setAll(name, other);
     }
   }

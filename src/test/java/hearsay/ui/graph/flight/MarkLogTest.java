@@ -6,6 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.model.pulse.ShownMessages;
@@ -135,7 +136,7 @@ class MarkLogTest {
     var before = ClusterSnapshot.EMPTY;
     for (var fresh : entries.stream().gather(Gatherers.windowFixed(pulse)).toList()) {
       marks.add(before, fresh);
-      before = before.with(fresh);
+      before = ClusterFold.apply(before, fresh);
     }
     return marks.visible(entries.size(), 0, ShownMessages.ALL);
   }

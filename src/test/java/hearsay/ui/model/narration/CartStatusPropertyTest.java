@@ -12,6 +12,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.cart.CartClaim;
@@ -71,7 +72,7 @@ class CartStatusPropertyTest {
     var checker = new CartClaimChecker(seen);
     var shown = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, (int) journal.end())) {
-      var now = shown.with(entry);
+      var now = ClusterFold.apply(shown, entry);
       var status =
           line.onFrame(new ShownMoment(shown, now, List.of(entry), false, true, now.atNanos(), 0));
       shown = now;

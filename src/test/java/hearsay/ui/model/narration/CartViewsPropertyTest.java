@@ -12,6 +12,7 @@ import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramReader;
@@ -56,7 +57,7 @@ class CartViewsPropertyTest {
       var written = new HashMap<String, List<Long>>();
       var now = ClusterSnapshot.EMPTY;
       for (var entry : journal.read(0, (int) journal.end())) {
-        now = now.with(entry);
+        now = ClusterFold.apply(now, entry);
         if (entry.event() instanceof JournalEvent.OperationsApplied it && it.update() != null) {
           written.computeIfAbsent(it.node(), _ -> new ArrayList<>()).add(it.update().timeMillis());
         }
@@ -93,7 +94,7 @@ class CartViewsPropertyTest {
       var journal = story(rule, seed);
       var now = ClusterSnapshot.EMPTY;
       for (var entry : journal.read(0, (int) journal.end())) {
-        now = now.with(entry);
+        now = ClusterFold.apply(now, entry);
         if (Verdict.of(now) instanceof Verdict.Spreading(int upToDate, int nodes)) {
           var payloads =
               now.running().stream().map(it -> ((CartState) it.state()).payload()).toList();

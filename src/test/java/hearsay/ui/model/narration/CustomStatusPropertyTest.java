@@ -13,6 +13,7 @@ import hearsay.engine.rule.TestRules;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.claim.ClusterClaim;
@@ -99,7 +100,7 @@ class CustomStatusPropertyTest {
     var checker = new CustomClaimChecker(seen);
     var shown = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, (int) journal.end())) {
-      var now = shown.with(entry);
+      var now = ClusterFold.apply(shown, entry);
       var status =
           line.onFrame(new ShownMoment(shown, now, List.of(entry), false, true, now.atNanos(), 0));
       shown = now;

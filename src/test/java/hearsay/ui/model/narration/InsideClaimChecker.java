@@ -8,6 +8,7 @@ import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.spread.Exchange;
@@ -54,7 +55,7 @@ final class InsideClaimChecker {
 
   private void follow(JournalEntry entry, StatusFollower follower) {
     var before = now;
-    now = now.with(entry);
+    now = ClusterFold.apply(now, entry);
     var moment = new ShownMoment(before, now, List.of(entry), false, true, now.atNanos(), 0);
     var status = follower.onFrame(moment, INSIDE);
     try {

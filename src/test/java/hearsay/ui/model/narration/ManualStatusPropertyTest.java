@@ -23,6 +23,7 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.Broadcasts;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -117,7 +118,7 @@ class ManualStatusPropertyTest {
     var line = new StatusFollower(() -> journal);
     var shown = ClusterSnapshot.EMPTY;
     for (var entry : journal.read(0, (int) journal.end())) {
-      var now = shown.with(entry);
+      var now = ClusterFold.apply(shown, entry);
       var status =
           line.onFrame(new ShownMoment(shown, now, List.of(entry), false, true, now.atNanos(), 0));
       shown = now;

@@ -26,6 +26,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Topology;
 import hearsay.journal.series.StepSize;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.text.EventText;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
@@ -77,7 +78,7 @@ class OperationStatusTest {
     var now = journal.base();
     for (var entry : journal.read(journal.begin(), Integer.MAX_VALUE)) {
       var before = now;
-      now = before.with(entry);
+      now = ClusterFold.apply(before, entry);
       long wallNanos = entry.wallMillis() * 1_000_000;
       all.add(
           line.onFrame(

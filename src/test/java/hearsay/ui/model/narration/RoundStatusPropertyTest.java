@@ -13,6 +13,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Settling;
@@ -164,7 +165,7 @@ class RoundStatusPropertyTest {
         count(entry.event());
         others.accept(entry);
         var before = now;
-        now = now.with(entry);
+        now = ClusterFold.apply(now, entry);
         var moment =
             new ShownMoment(
                 before,

@@ -11,6 +11,7 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.counter.Convergence;
@@ -105,7 +106,7 @@ class StatusPropertyTest {
       checker.accept(entry);
       fresh.add(entry);
       if (isVisible(entry.event())) {
-        var now = shown.with(fresh);
+        var now = ClusterFold.apply(shown, fresh);
         var wallNanos = entry.wallMillis() * 1_000_000;
         var status =
             line.onFrame(

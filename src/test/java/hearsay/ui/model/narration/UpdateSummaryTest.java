@@ -13,6 +13,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;
@@ -37,7 +38,7 @@ public class UpdateSummaryTest {
     var news = new LatestUpdates();
     var now = ClusterSnapshot.EMPTY;
     for (var entry : story.entries()) {
-      now = now.with(entry);
+      now = ClusterFold.apply(now, entry);
       news.accept(entry, now);
     }
     return news.spreads();
