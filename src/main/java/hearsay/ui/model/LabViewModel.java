@@ -144,7 +144,7 @@ public final class LabViewModel implements AutoCloseable {
   private final Lessons lessons;
   private final Study study;
 
-  private final ExternalReports externalReports;
+  private final ExternalReports externalReports = new ExternalReports(captions);
   private final VerdictViewModel verdict = new VerdictViewModel();
   private final StatusFollower status;
   private final ShownDiagram diagram;
@@ -234,7 +234,6 @@ public final class LabViewModel implements AutoCloseable {
     amnesia = new Amnesia(gate, captions);
     var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
     sessions = new Sessions(timeline, run, modes, prompt, twin, shown, captions, notices, activity);
-    externalReports = new ExternalReports(captions);
     snapshot = new ReadOnlyObjectWrapper<>(timeline.journal().latest());
     partitions = new PartitionOffers(snapshot::get, run.settings().seed());
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
@@ -262,6 +261,10 @@ public final class LabViewModel implements AutoCloseable {
     inspector = new InspectorOpener(panes, appearance, presentation, selection, compared);
     displayRun();
     updater = isBeside ? null : createUpdater();
+    connectParts();
+  }
+
+  private void connectParts() {
     followLessons();
     connectEditor();
     announceChanges();

@@ -28,7 +28,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   /// @param hasLaterQuestion whether a later scene asks a question
   /// @param next what *Next* will do
   /// @param refusal why the next step has been refused, if it has
-  /// @param interlude the text of the [hearsay.run.Interlude] shown, if any
+  /// @param interlude the text of the [hearsay.run.UnwrittenPress] shown, if any
   public record InStory(
       List<Press> presses,
       Optional<Press.Question> question,
