@@ -53,13 +53,6 @@ public final class BookmarkEditor extends Region {
     timeline.bookmarkModel().editingProperty().subscribe(position -> edit(position.longValue()));
   }
 
-  public BooleanBinding isNeeded() {
-    var names = timeline.bookmarkModel();
-    return Bindings.createBooleanBinding(
-        () -> names.shownProperty().get() != null || names.editingProperty().get() >= 0,
-        names.shownProperty(),
-        names.editingProperty());
-  }
 
   private void configureField() {
     field.setId("bookmarkName");

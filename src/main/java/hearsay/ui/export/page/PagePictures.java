@@ -40,9 +40,6 @@ final class PagePictures {
         svg.stream().map(it -> elements.indexOf(it.replace('"', '\''))).toList());
   }
 
-  int add(Panel panel, Box box) {
-    return add(surface -> panel.paint(surface, box, PALETTE));
-  }
 
   /// Returns a drawing's picture with its size, for an `svg` element of its own.
   ObjectNode add(double width, double height, Consumer<Surface> drawing) {

@@ -321,9 +321,6 @@ public final class FlightTable {
     return dots.get(dot).frame();
   }
 
-  long position(int dot) {
-    return dots.get(dot).position();
-  }
 
   /// Returns the index of the nearest dot within reach of a point.
   ///

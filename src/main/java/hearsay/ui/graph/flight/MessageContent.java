@@ -44,9 +44,6 @@ public record MessageContent(List<Cell> cells, Form form) {
     cells = List.copyOf(cells);
   }
 
-  public boolean isBar() {
-    return form == Form.BAR;
-  }
 
   /// Returns the badge for a message.
   ///

@@ -25,10 +25,6 @@ public record ChipPicture(
     Consumer<Surface> body,
     Consumer<Surface> surroundings) {
 
-  public static List<ChipPicture> of(
-      Journal journal, ClusterSnapshot now, CardPlan cards, Box area, Palette palette) {
-    return of(journal, now, cards, area, palette, false);
-  }
 
   /// Returns the pictures for `now`, a snapshot of the journal.
   ///
