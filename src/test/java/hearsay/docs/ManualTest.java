@@ -49,9 +49,9 @@ class ManualTest {
   }
 
   @Test
-  void readmeEndsWithATableOfAllPages() throws IOException {
+  void readmeHasATableOfAllPages() throws IOException {
     var readme = ManualPages.read(ManualPages.README);
-    var table = readme.substring(readme.lastIndexOf("\n\n"));
+    var table = readme.substring(readme.indexOf("## Documentation"), readme.indexOf("## Licence"));
 
     assertThat(find("]\\(([^)]+)\\)", table))
         .map(Path::of)
