@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The file that *Save my answers* writes, as described in `docs/grading-reference.md`. Its keywords are
+/// The file that *Save my answers* writes; see `docs/grading-reference.md`. Its keywords are
 /// never translated. Everything that decides a mark is ASCII, so no editor's encoding can change
 /// it.
 ///

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/// The file that *Save my progress* writes, as described in `docs/grading-reference.md`. Its keywords are
+/// The file that *Save my progress* writes; see `docs/grading-reference.md`. Its keywords are
 /// never translated. A student's text always follows a keyword on its line, so it cannot pose as
 /// one.
 ///
