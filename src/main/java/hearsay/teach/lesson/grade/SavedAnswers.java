@@ -19,9 +19,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The file that *Save my answers* writes; see `docs/grading-reference.md`. Its keywords are
-/// never translated. Everything that decides a mark is ASCII, so no editor's encoding can change
-/// it.
+/// The file that *Save my answers* writes; see `docs/grading-reference.md`. Its keywords are never
+/// translated. Everything that decides a mark is ASCII, so no editor's encoding can change it.
 ///
 /// @param hash the [LessonHash] of the variant that the student took
 /// @param steps that variant's [LessonHash#withoutWording]; empty if the file does not state it

@@ -19,9 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/// The file that *Save my progress* writes; see `docs/grading-reference.md`. Its keywords are
-/// never translated. A student's text always follows a keyword on its line, so it cannot pose as
-/// one.
+/// The file that *Save my progress* writes; see `docs/grading-reference.md`. Its keywords are never
+/// translated. A student's text always follows a keyword on its line, so it cannot pose as one.
 ///
 /// @param topics by the ID of each topic, in the order of the course
 /// @param attempts every attempt at a whole lesson that has work of the student's own, the most

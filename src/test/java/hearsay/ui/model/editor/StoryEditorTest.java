@@ -44,7 +44,8 @@ class StoryEditorTest {
 
   @Test
   void manualsLecturePastedOverClickedStepsStartsAtItsTitle() throws IOException {
-    var lecture = Files.readString(Path.of("docs/writing-lectures.md")).split("```(text\\R)?", -1)[1];
+    var lecture =
+        Files.readString(Path.of("docs/writing-lectures.md")).split("```(text\\R)?", -1)[1];
     user.increment("n1");
     user.act(() -> user.model.links().isolate("n2"));
     user.act(user.model.links()::healAll);
