@@ -44,9 +44,8 @@ record PackagedWindow(Venue venue) implements Benchmark {
 
   /// With settings of its own, by which nothing has to be chosen or explained any more.
   private ProcessBuilder asUsedBefore(Path folder) throws IOException {
-    var first = LabSettings.DEFAULT;
     new SettingsFile(Files.createDirectory(folder.resolve("hearsay")).resolve("settings.json"))
-        .save(new LabSettings(first.start(), first.looks(), first.panes(), true, true, null));
+        .save(LabSettings.DEFAULT);
     var program = venue.program(List.of());
     program.environment().put("XDG_CONFIG_HOME", folder.toString());
     program.environment().merge("HEARSAY_JAVA_OPTIONS", " -Dprism.order=sw", String::concat);

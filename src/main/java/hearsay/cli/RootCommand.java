@@ -17,7 +17,6 @@ import hearsay.cli.support.Usage;
 import hearsay.cli.support.Version;
 import hearsay.cli.verify.CheckNodeCommand;
 import hearsay.cli.verify.MaelstromCommand;
-import hearsay.cli.verify.RetiredBenchCommand;
 import hearsay.cli.verify.SimulateCommand;
 import hearsay.cli.window.ExportCommand;
 import hearsay.cli.window.JoinCommand;
@@ -52,7 +51,6 @@ public final class RootCommand implements Callable<Integer> {
   private static final List<Class<?>> COMMANDS =
       List.of(
           TrainCommand.class,
-          RetiredBenchCommand.class,
           LabCommand.class,
           JoinCommand.class,
           TourCommand.class,
@@ -141,21 +139,7 @@ public final class RootCommand implements Callable<Integer> {
     if (command.resourceBundle() == null) {
       command.root().commandLine().setResourceBundle(new HelpTexts());
     }
-    return new Help(command, colors) {
-      @Override
-      public IOptionRenderer createDefaultOptionRenderer() {
-        var renderer = super.createDefaultOptionRenderer();
-        return (option, labels, scheme) -> renderer.render(withoutAlias(option), labels, scheme);
-      }
-    };
-  }
-
-  /// The help shows only the first name of an option whose other names are older spellings.
-  private static OptionSpec withoutAlias(OptionSpec option) {
-    var name = option.names()[0];
-    return name.startsWith("--") && option.names().length > 1
-        ? option.toBuilder().names(name).description(option.description()).build()
-        : option;
+    return new Help(command, colors);
   }
 
   @Override

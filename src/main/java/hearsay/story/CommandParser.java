@@ -1,5 +1,6 @@
 package hearsay.story;
 
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -430,11 +431,12 @@ public final class CommandParser {
     while (line.takeIf("-")) { // a hyphen is a token of its own
       name.append('-').append(line.take().text());
     }
-    if (!Rule.NAMES.contains(name.toString())) {
+    var keyword = OldRuleNames.upgrade(name.toString());
+    if (!Rule.NAMES.contains(keyword)) {
       throw TokenStream.unknown(
           new Token(first.kind(), name.toString(), first.column()), Rule.NAMES);
     }
-    var rule = Rule.parse(name.toString()).orElseThrow();
+    var rule = Rule.parse(keyword).orElseThrow();
     if (rule.deliveryOrder().isEmpty() || line.peek().kind() != Token.Kind.WORD) {
       return rule;
     }

@@ -168,11 +168,4 @@ class TeachersFilesTest {
                 .map(CommandTexts::withAsciiQuotes)
                 .toList());
   }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"lab", "simulate", "node"})
-  void theHelpShowsNoAlias(String command) {
-    assertThat(run(command + " --help")).isZero();
-    assertThat(out.toString()).contains("--bug=NAME").doesNotContain("--mistake");
-  }
 }

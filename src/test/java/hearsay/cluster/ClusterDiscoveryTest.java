@@ -6,8 +6,8 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
-import hearsay.base.text.LegacyDetails;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.net.discovery.DiscoveryServer;
@@ -83,7 +83,7 @@ class ClusterDiscoveryTest {
 
       awaitRegistered(2);
       assertThat(url().getPort()).isNotEqualTo(port);
-      assertThat(LegacyDetails.format(discovery().note()))
+      assertThat(LegacySentences.format(discovery().note()))
           .isEqualTo(
               "127.0.0.1:%d is taken; listening on 127.0.0.1:%d".formatted(port, url().getPort()));
     }

@@ -252,7 +252,7 @@ class CustomClusterTest {
   @ParameterizedTest
   @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
   void noTextNamesACustomRule(Rule rule) {
-    assertThat(List.of(rule.keyword(), rule.storedName(), rule.name()))
+    assertThat(List.of(rule.keyword(), rule.name()))
         .allMatch(name -> Rule.parse(name).isEmpty());
   }
 

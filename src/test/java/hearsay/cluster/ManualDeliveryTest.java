@@ -396,8 +396,5 @@ class ManualDeliveryTest {
         .containsExactly("m1", "m1");
     assertThat(StepLog.of(read)).hasSize(4).isEqualTo(StepLog.of(journal));
     assertThat(lines).contains("\"name\":\"m2\"", "\"type\":\"Drop\"");
-    try (var in = new GZIPInputStream(Files.newInputStream(file))) {
-      assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("\"version\":9");
-    }
   }
 }

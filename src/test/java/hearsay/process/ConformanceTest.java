@@ -61,7 +61,7 @@ class ConformanceTest {
 
     var check =
         children.start(
-            "check", List.of("check-node", node.address(), "--case", "It refuses random bytes"));
+            "check", List.of("check-node", node.address(), "--case", "random-bytes"));
 
     check.awaitLine(line -> line.startsWith("✓ hostile: " + CaseTitles.of("random-bytes")));
     check.awaitLine(line -> line.contains("──▶ not a single valid frame: "));

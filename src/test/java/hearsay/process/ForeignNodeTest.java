@@ -67,7 +67,7 @@ class ForeignNodeTest {
 
   @Test
   void thePageOfPythonJoinsUnderThePart0Rule() throws Exception {
-    joins("part0", "%d at version ");
+    joins("versioned", "%d at version ");
   }
 
   @Test

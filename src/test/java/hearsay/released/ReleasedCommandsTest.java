@@ -64,9 +64,13 @@ class ReleasedCommandsTest {
 
   @ParameterizedTest
   @MethodSource("optionLists")
-  void everyCommandKeepsItsOptions(Path file) throws IOException {
+  void everyOptionIsKeptOrListedInTheChangelog(Path file) throws IOException {
+    var changelog = Samples.changelog();
     var root = RootCommand.commandLine();
     for (var released : Samples.json(file).properties()) {
+      if (changelog.contains("| `hearsay " + released.getKey() + "` |")) {
+        continue;
+      }
       var command = root;
       for (var word : released.getKey().split(" ", -1)) {
         command = word.isEmpty() ? command : command.getSubcommands().get(word);
@@ -75,7 +79,7 @@ class ReleasedCommandsTest {
 
       assertThat(command.getCommandSpec().optionsMap().keySet())
           .as(released.getKey())
-          .containsAll(released.getValue().valueStream().map(JsonNode::asString).toList());
+          .containsAll(released.getValue().valueStream().map(JsonNode::asString).filter(option -> !changelog.contains("\n| `" + option + "` |")).toList());
     }
   }
 
@@ -180,12 +184,6 @@ class ReleasedCommandsTest {
     assertThat(run("rule", "check", "--command", java, program.toString()))
         .as("%s", output)
         .isZero();
-  }
-
-  @Test
-  void benchNamesTheMavenCommand() {
-    assertThat(run("bench", "--quick", "--only", "burst")).isEqualTo(2);
-    assertThat(output.toString()).contains("mvn -Pbench verify");
   }
 
   private void assertPrints(JsonNode released, String... args) throws IOException {

@@ -44,27 +44,13 @@ class ReleasedNodeTest {
     }
 
     try (var node = start(name.startsWith("pn") ? Rule.PN : Rule.VERSIONED)) {
-      assertThat(JsonMapper.shared().readTree(get(node, "/counter"))).isEqualTo(expected);
+      assertThat(JsonMapper.shared().readTree(get(node, "/counter")))
+.isEqualTo(JsonMapper.shared().readTree(expected.toString().replace("part0", "versioned")));
       var metrics = get(node, "/metrics");
+      var changelog = Samples.changelog();
       assertThat(Files.readAllLines(archive.resolveSibling("metrics.txt")))
+          .filteredOn(metric -> !changelog.contains("\n| `" + metric + "` |"))
           .allMatch(metric -> metrics.contains("# TYPE " + metric + " "));
-    }
-  }
-
-  @Test
-  void theCommitCountersMatchTheHistogram() throws Exception {
-    try (var node = start(Rule.PN)) {
-      node.runner().operate(1, 0).join();
-      node.runner().operate(1, 0).join();
-
-      var metrics = new Properties();
-      metrics.load(new StringReader(get(node, "/metrics")));
-
-      assertThat(metrics)
-          .containsEntry("hearsay_log_commits_total", "2")
-          .containsEntry(
-              "hearsay_log_commit_seconds_total",
-              metrics.get("hearsay_log_commit_duration_seconds_sum"));
     }
   }
 

@@ -3,9 +3,9 @@ package hearsay.released;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
-import hearsay.base.text.LegacyDetails;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.export.TextFormat;
@@ -137,7 +137,7 @@ class ReleasedRecordingsTest {
     var event = (ObjectNode) line.get("event");
     for (var field : List.of("reason", "detail", "dropped", "note", "text")) {
       if (event.path(field).isArray()) {
-        event.put(field, LegacyDetails.format(detail(event.get(field))));
+        event.put(field, LegacySentences.format(detail(event.get(field))));
       }
     }
     return event;

@@ -2,6 +2,8 @@ package hearsay.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.ObjectNode;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -41,11 +43,9 @@ class ReleasedSettingsTest {
     file.save(settings);
 
     assertThat(settings.start().cluster()).isEqualTo(CLUSTER);
-    var migrated =
-        Files.readString(stored).replace("\"EXPERT\"", "\"EXPLORE\", \"stage\": \"GRAPH\"");
-    var expected = Files.writeString(scratch.resolve("expected.json"), migrated);
-    assertThat(Samples.json(file.path()).properties())
-        .containsAll(Samples.json(expected).properties());
+    var expected = inCurrentWords(stored);
+    expected.withObject("/start").put("stage", "GRAPH");
+    assertThat(Samples.json(file.path()).properties()).containsAll(expected.properties());
   }
 
   @ParameterizedTest
@@ -60,7 +60,7 @@ class ReleasedSettingsTest {
     file.update(LabSettings.DEFAULT, file.load().settings());
 
     assertThat(entries).isNotEmpty();
-    Samples.assertContains(Samples.json(file.path()), Samples.json(stored));
+    Samples.assertContains(Samples.json(file.path()), inCurrentWords(stored));
 
     Files.delete(file.workFolder());
     var settings = file.load();
@@ -155,5 +155,15 @@ class ReleasedSettingsTest {
     assertThat(preset.panes().bottomTab()).isEqualTo(2);
     assertThat(preset.hidden()).containsExactlyInAnyOrder("undo", "redo");
     assertThat(preset.lesson()).isEqualTo("one-click");
+  }
+
+  private static ObjectNode inCurrentWords(Path stored) throws IOException {
+    var text =
+        Files.readString(stored)
+            .replace("\"PART0\"", "\"VERSIONED\"")
+            .replace("\"LECTURE\"", "\"SIMPLE\"")
+            .replaceAll("\"(EXPLORE|EXPERT)\"", "\"DETAILS\"");
+    return ((ObjectNode) JsonMapper.shared().readTree(text))
+        .remove(List.of("arePanesKnown", "areLessonsKnown"));
   }
 }

@@ -22,6 +22,10 @@ final class Samples {
     }
   }
 
+  static String changelog() throws IOException {
+    return Files.readString(Path.of("CHANGELOG.md"));
+  }
+
   static JsonNode json(Path file) throws IOException {
     return Json.parse(Files.readAllBytes(file));
   }

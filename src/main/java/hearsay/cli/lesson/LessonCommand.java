@@ -64,11 +64,9 @@ public final class LessonCommand {
       return ExitCode.OK;
     }
 
-    /// The title, the idea and the place in the course share a column, because scripts rely on one
-    /// line for each lesson, with three columns.
     private static String line(Lesson lesson, int widest, String place) {
       var language = Language.current().getLanguage();
-      return "%s%s  %2d min  %s – %s [%s]"
+      return "%s%s  %2d min  %s  %s  [%s]"
           .formatted(
               lesson.id(),
               " ".repeat(widest - lesson.id().length()),

@@ -42,8 +42,7 @@ public final class EnumConverters {
         .registerConverter(DeliveryOrder.class, EnumConverters::toOrder)
         .registerConverter(DetailLevel.class, EnumConverters::toLevel)
         .registerConverter(Difficulty.class, EnumConverters::toDifficulty)
-        .registerConverter(GossipStyle.class, EnumConverters::toStyle)
-        .registerConverter(InjectedBug.class, EnumConverters::toBug);
+        .registerConverter(GossipStyle.class, EnumConverters::toStyle);
   }
 
   private static void registerConstants(CommandLine command) {
@@ -81,8 +80,7 @@ public final class EnumConverters {
   }
 
   private static DetailLevel toLevel(String text) {
-    return DetailLevel.parse(text)
-        .orElseGet(() -> find(text, List.of(DetailLevel.values()), DetailLevel::keyword));
+    return find(text, List.of(DetailLevel.values()), DetailLevel::keyword);
   }
 
   private static Rule toRule(String text) {
@@ -90,12 +88,6 @@ public final class EnumConverters {
       throw new TypeConversionException(CommandTexts.get("rule.file", text));
     }
     return Rule.parse(text).orElseGet(() -> find(text, Rule.LISTED, Rule::keyword));
-  }
-
-  private static InjectedBug toBug(String text) {
-    return text.equalsIgnoreCase("haste")
-        ? InjectedBug.EARLY_ACK
-        : find(text, List.of(InjectedBug.values()), InjectedBug::keyword);
   }
 
   /// Returns the choice with this keyword, or throws an error that lists the keywords.

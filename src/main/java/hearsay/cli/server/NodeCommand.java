@@ -106,9 +106,7 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private Rule rule = Rule.PN;
 
-  @Option(
-      names = {"--bug", "--mistake"},
-      paramLabel = "NAME")
+  @Option(names = "--bug", paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
 
   @Option(

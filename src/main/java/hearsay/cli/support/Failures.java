@@ -33,27 +33,13 @@ public final class Failures {
       return ExitCode.USAGE;
     }
     var reason = firstLine(failure).replaceFirst("^Error: ", ""); // a prefix that picocli adds
-    var message = CommandTexts.translated(withTypedNames(reason, command, args));
+    var message = CommandTexts.translated(reason);
     var hinted =
         reason.contains("'" + LanguageArgument.NAME)
             ? CommandTexts.get("lang.misplaced", message)
             : UsageHints.addTo(message, failure, List.of(args));
     printError(name, CommandTexts.get("see", hinted, name), command.getErr());
     return ExitCode.USAGE;
-  }
-
-  /// Replaces option names in an error message with the aliases that the user typed. Picocli itself
-  /// always reports the longest alias.
-  private static String withTypedNames(String reason, CommandLine command, String[] args) {
-    var result = reason;
-    for (var arg : args) {
-      var typed = arg.split("=", 2)[0];
-      var option = command.getCommandSpec().optionsMap().get(typed);
-      if (option != null) {
-        result = result.replace("'" + option.longestName() + "'", "'" + typed + "'");
-      }
-    }
-    return result;
   }
 
   public static int failed(Exception failure, CommandLine command, ParseResult parsed) {

@@ -64,15 +64,13 @@ final class CampaignOptions implements CommandFiles.User {
   @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private @Nullable Rule rule;
 
-  @Option(
-      names = {"--bug", "--mistake"},
-      paramLabel = "NAME")
+  @Option(names = "--bug", paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
 
   @Option(names = "--quorums")
   private boolean hasQuorums;
 
-  @Option(names = "--minimal", descriptionKey = "least")
+  @Option(names = "--minimal")
   private boolean isMinimal;
 
   @Option(names = "--save", paramLabel = "FILE.hearsay", converter = OutputPath.ToFile.class)
@@ -86,13 +84,6 @@ final class CampaignOptions implements CommandFiles.User {
 
   @Option(names = "--json")
   private boolean isJson;
-
-  /// Handles `--least`, an alias of `--minimal`. It is declared separately to hide it from the
-  /// help.
-  @Option(names = "--least", hidden = true)
-  void setLeast(boolean value) {
-    isMinimal |= value;
-  }
 
   /// Runs the simulation and returns the exit code.
   ///
@@ -181,7 +172,7 @@ final class CampaignOptions implements CommandFiles.User {
     found.lines().forEach(textOut()::println);
     var json = Json.object().put("nodes", found.schedule().settings().nodes());
     found.steps().forEach(json.putArray("steps")::add);
-    return show(found.schedule(), Optional.empty(), json.put("words", found.violation().text()));
+    return show(found.schedule(), Optional.empty(), json.put("message", found.violation().text()));
   }
 
   private PrintWriter textOut() {
@@ -301,9 +292,9 @@ final class CampaignOptions implements CommandFiles.User {
   }
 
   private void reportRealRun(Rerun.Outcome real, ObjectNode json) {
-    json.put("endsAlike", real.differences().isEmpty());
+    json.put("sameFinalState", real.differences().isEmpty());
     real.differences().forEach(json.putArray("differences")::add);
-    real.divergence().ifPresent(at -> json.put("lastAlikeBefore", at.action().begin() + 1));
+    real.divergence().ifPresent(at -> json.put("lastMatchedBeforeEvent", at.action().begin() + 1));
     if (real.differences().isEmpty()) {
       textOut().println("Real nodes reached the same final state");
       return;

@@ -100,20 +100,20 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
         Json.object()
             .put("seed", first)
             .put("schedules", report.schedules())
-            .put("asked", count)
+            .put("requestedSchedules", count)
             .put("nextSeed", next)
             .put("seconds", seconds)
             .put("virtualSeconds", virtualSeconds())
             .put("speed", speedup())
-            .put("roundsUntilAgreed", report.intervals())
+            .put("maxRoundsToConverge", report.intervals())
             .put("withLosses", report.withLosses())
-            .put("ofPart0", report.versionedRuns());
+            .put("versionedSchedules", report.versionedRuns());
     var reached = root.putObject("reached");
     for (var target : report.targets()) {
       reached.put(name(target), report.coverage().getOrDefault(target, 0L));
     }
-    var seldom = root.putArray("tooSeldom");
-    missed.forEach(target -> seldom.add(name(target)));
+    var rare = root.putArray("reachedTooRarely");
+    missed.forEach(target -> rare.add(name(target)));
     root.putNull("violation");
     report.failures().stream()
         .findFirst()
@@ -121,8 +121,8 @@ record CampaignResult(long first, long count, long next, double seconds, Report 
             root.putObject("violation")
                 .put("seed", failure.seed())
                 .put("commit", Version.commit())
-                .put("law", name(failure.violation().invariant()))
-                .put("words", failure.violation().text())
+                .put("invariant", name(failure.violation().invariant()))
+                .put("message", failure.violation().text())
                 .put("replay", replay.apply(failure)));
     return root;
   }

@@ -52,7 +52,7 @@ public final class CheckNodeCommand implements Callable<Integer> {
   private List<String> cases = List.of();
 
   @Option(
-      names = {"--timeout", "--patience"},
+      names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "3s",
       converter = DurationConverter.class)

@@ -69,9 +69,7 @@ public final class LabArguments {
 
   @Mixin private ProgramOptions program;
 
-  @Option(
-      names = {"--bug", "--mistake"},
-      paramLabel = "NAME")
+  @Option(names = "--bug", paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
 
   @Option(names = "--consistency", paramLabel = "LEVEL|W,R", converter = ConsistencyConverter.class)

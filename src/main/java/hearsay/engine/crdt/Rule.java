@@ -17,45 +17,40 @@ import java.util.stream.Stream;
 /// What a cluster replicates and how it merges. A node ignores messages meant for another rule.
 ///
 /// This is the one list of rules: parsers, menus, help and the file formats all read it. Released
-/// names, wire codes and recording versions must never change.
+/// keywords and wire codes must never change.
 public enum Rule {
   /// The positive-negative counter, which keeps one entry per replica. Merging takes the maximum of
   /// each total, so no operation is lost.
-  PN(counter("pn", DataType.PN).recordedAs("PN", 6).supporting(Feature.values())),
+  PN(counter("pn", DataType.PN).supporting(Feature.values())),
   /// Versioned counter: the highest version wins, so concurrent operations can be lost.
   VERSIONED(
       counter("versioned", DataType.VERSIONED)
-          .storedAs("part0")
-          .recordedAs("PART0", 6)
           .supporting(Feature.LOG, Feature.SIMULATOR, Feature.GOSSIP_ROUNDS)
           .supporting(Feature.STANDALONE_NODES, Feature.DISCOVERY, Feature.EXTERNAL_NODES)
           .with(DEPENDS_ON_ARRIVAL)),
   /// A cart in which the last writer wins.
-  LWW(cart("lww", 0).recordedAs("LWW", 7).with(TIMESTAMPS)),
+  LWW(cart("lww", 0).with(TIMESTAMPS)),
   /// A cart that keeps concurrent versions as siblings and shows their union.
-  SIBLINGS(cart("siblings", 1).recordedAs("SIBLINGS", 7)),
+  SIBLINGS(cart("siblings", 1)),
   /// A cart that is an observed-remove set, in which an add wins over a concurrent remove.
-  OR_SET(cart("or-set", 2).recordedAs("OR_SET", 7)),
+  OR_SET(cart("or-set", 2)),
   /// A counter whose functions the user wrote.
   CUSTOM_COUNTER(
       new RuleSpec("custom-counter", RuleFamily.CUSTOM_COUNTER, DataType.CUSTOM_COUNTER)
-          .recordedAs("CUSTOM_COUNTER", 8)
           .with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
   /// A cart whose functions the user wrote.
   CUSTOM_CART(
       cart("custom-cart", 3)
-          .recordedAs("CUSTOM_CART", 8)
           .with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
   /// The operation-based counter, with one constant for each [DeliveryOrder]. Its state is a
   /// [PnCounter] of the operations that the node has applied, but nodes never merge states.
   OPERATIONS_ARRIVAL(
       operations("operations-arrival", DeliveryOrder.ARRIVAL)
-          .recordedAs("OPERATIONS_ARRIVAL", 10)
           .with(NO_ANTI_ENTROPY)),
   OPERATIONS_FIFO(
-      operations("operations-fifo", DeliveryOrder.FIFO).recordedAs("OPERATIONS_FIFO", 10)),
+      operations("operations-fifo", DeliveryOrder.FIFO)),
   OPERATIONS_CAUSAL(
-      operations("operations", DeliveryOrder.CAUSAL).recordedAs("OPERATIONS_CAUSAL", 10));
+      operations("operations", DeliveryOrder.CAUSAL));
 
   /// The rules that an option, a lesson, a preset or a setting can name.
   public static final List<Rule> BUILT_IN =
@@ -64,9 +59,8 @@ public enum Rule {
   /// The built-in rules that menus and help list; see [#listedAs].
   public static final List<Rule> LISTED = BUILT_IN.stream().map(Rule::listedAs).distinct().toList();
 
-  /// The words for a rule in stories and lessons: the keywords of [#LISTED], and their aliases.
-  public static final List<String> NAMES =
-      LISTED.stream().flatMap(it -> Stream.of(it.keyword(), it.storedName())).distinct().toList();
+  /// The words for a rule in stories and lessons: the keywords of [#LISTED].
+  public static final List<String> NAMES = LISTED.stream().map(Rule::keyword).toList();
 
   public static final List<Rule> COUNTERS = builtIn(RuleFamily.STATE_COUNTER);
   public static final List<Rule> CARTS = builtIn(RuleFamily.CART);
@@ -83,13 +77,10 @@ public enum Rule {
     return BUILT_IN.stream().filter(rule -> rule.family() == family).toList();
   }
 
-  /// Parses the [#keyword], [#storedName] or [#recordedName] of a built-in rule, ignoring case.
+  /// Parses the [#keyword] of a built-in rule, ignoring case.
   public static Optional<Rule> parse(String text) {
     return BUILT_IN.stream()
-        .filter(rule ->
-            rule.keyword().equalsIgnoreCase(text)
-                || rule.storedName().equalsIgnoreCase(text)
-                || rule.recordedName().equalsIgnoreCase(text.replace('-', '_')))
+        .filter(rule -> rule.keyword().equalsIgnoreCase(text))
         .findFirst();
   }
 
@@ -106,20 +97,6 @@ public enum Rule {
   /// Returns the rule as stories and lessons write it, such as `or-set` or `operations fifo`.
   public String notation() {
     return listedAs().keyword() + deliveryOrder().map(order -> " " + order.keyword()).orElse("");
-  }
-
-  /// Returns the name in the HTTP API, the metrics and the settings file.
-  public String storedName() {
-    return spec.storedName;
-  }
-
-  public String recordedName() {
-    return spec.recordedName;
-  }
-
-  /// Returns the first version of the recording format that can hold this rule.
-  public int recordingVersion() {
-    return spec.recordingVersion;
   }
 
   /// Returns the byte that stands for a cart's rule in a message, or -1 for any other rule.

@@ -21,9 +21,6 @@ final class RuleSpec {
   final DataType type;
   final Set<Feature> features = EnumSet.noneOf(Feature.class);
   final Set<Trait> traits = EnumSet.noneOf(Trait.class);
-  String storedName;
-  String recordedName = "";
-  int recordingVersion;
   int wireCode = -1;
   @Nullable DeliveryOrder order;
 
@@ -31,7 +28,6 @@ final class RuleSpec {
     this.keyword = keyword;
     this.family = family;
     this.type = type;
-    storedName = keyword;
   }
 
   static RuleSpec counter(String keyword, DataType type) {
@@ -48,17 +44,6 @@ final class RuleSpec {
     var spec = new RuleSpec(keyword, RuleFamily.OPERATION_COUNTER, DataType.PN);
     spec.order = order;
     return spec.with(Trait.NO_STATE_MESSAGES);
-  }
-
-  RuleSpec storedAs(String alias) {
-    storedName = alias;
-    return this;
-  }
-
-  RuleSpec recordedAs(String name, int firstVersion) {
-    recordedName = name;
-    recordingVersion = firstVersion;
-    return this;
   }
 
   RuleSpec supporting(Feature... more) {

@@ -56,7 +56,7 @@ record MetricsPage(
                 Map.of(
                     "node", settings.actor().name(),
                     "address", settings.address().toString(),
-                    "rule", settings.rule().storedName())))
+                    "rule", settings.rule().keyword())))
         .secondsGauge(
             "hearsay_uptime_seconds",
             "Seconds since the node started.",
@@ -229,14 +229,6 @@ record MetricsPage(
             "hearsay_log_commit_duration_seconds",
             "Time to write one group commit and sync it to disk.",
             log.commits)
-        .counter(
-            "hearsay_log_commits_total",
-            "Records written and synced to disk.",
-            log.commits.cumulativeCounts().getLast())
-        .counter(
-            "hearsay_log_commit_seconds_total",
-            "Total time spent writing and syncing records.",
-            log.commits.totalSeconds())
         .counter(
             "hearsay_log_refused_commits_total",
             "Commits rejected because the disk was full or read-only.",

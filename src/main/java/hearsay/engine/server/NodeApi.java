@@ -94,7 +94,7 @@ public final class NodeApi implements AutoCloseable {
             .put("node", node.settings().actor().name())
             .put("value", state.value())
             .put("version", state.version())
-            .put("rule", state.rule().storedName()));
+            .put("rule", state.rule().keyword()));
   }
 
   private boolean isServing() {

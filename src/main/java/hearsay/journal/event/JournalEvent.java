@@ -65,7 +65,7 @@ public sealed interface JournalEvent {
   sealed interface DiscoveryEvent extends JournalEvent {}
 
   /// The start of a new cluster, which replaces the previous one. A setting that has its default
-  /// value is stored as null, so that older releases can read the recording.
+  /// value is stored as null.
   ///
   /// @param isLogged whether the nodes have write-ahead logs
   /// @param ruleName the name of a custom rule, and null for a built-in one

@@ -1,5 +1,6 @@
 package hearsay.journal.file;
 
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
@@ -19,7 +20,8 @@ import tools.jackson.databind.node.IntNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /// Restores a journal from its JSON Lines export, with the checks that a recording gets. An export
-/// writes reasons as sentences, and each PN-counter in full instead of its number in a table.
+/// writes each PN-counter in full instead of its number in a table. An old one has reasons as
+/// sentences.
 public final class ExportReader {
   private final StateTable states = new StateTable();
   private final Map<PnCounter, Integer> numbers = new HashMap<>();
@@ -33,7 +35,7 @@ public final class ExportReader {
             .reader()
             .withAttribute(StateTable.class, states)
             .withAttribute(MemoryBudget.class, budget)
-            .withAttribute(SessionDetails.Legacy.class, new SessionDetails.Legacy());
+            .withAttribute(LegacyDetails.Cache.class, new LegacyDetails.Cache());
   }
 
   /// Returns the journal, or empty unless the objects are a cluster's events from its start on,

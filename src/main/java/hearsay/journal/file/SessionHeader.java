@@ -37,38 +37,9 @@ record SessionHeader(
     @Nullable Long originMillis) {
   static final String KIND = "session";
 
-  /// The oldest format version that is still written.
-  static final int BASE_VERSION = 6;
-
-  /// The first version with manual mode and held messages.
-  static final int MANUAL_VERSION = 9;
-
-  /// The first version with steps and continuations.
-  static final int STEPS_VERSION = 11;
-
-  /// The first version with named events and processes, and local events.
-  static final int NAMES_VERSION = 12;
-
-  /// The first version with gossip in rounds.
-  static final int ROUNDS_VERSION = 13;
-
-  /// The first version with named sides of a partition.
-  static final int SIDES_VERSION = 14;
-
-  /// The first version whose base snapshot has the seats of the sides.
-  static final int SEATS_VERSION = 15;
-
-  /// The first version with steps on the discovery server, and whose base snapshot has the nodes
-  /// that wait for their peers.
-  static final int DISCOVERY_VERSION = 16;
-
-  /// The first version with erased disks, and with the steps `pause` and `play`.
-  static final int ERASE_VERSION = 17;
-
-  /// The newest format version. Whatever older releases cannot read gets the next number, either
-  /// above or in the entry of a [Rule].
-  static final int VERSION =
-      Stream.of(Rule.values()).mapToInt(Rule::recordingVersion).reduce(ERASE_VERSION, Math::max);
+  /// The format version that is written. Raise it when the format gains something, so that an older
+  /// release says that the file is newer instead of calling it damaged.
+  static final int VERSION = 17;
 
   SessionHeader {
     bookmarks = List.copyOf(bookmarks);
@@ -82,7 +53,7 @@ record SessionHeader(
     var end = journal.latest();
     return new SessionHeader(
         KIND,
-        StoredRules.version(journal),
+        VERSION,
         Instant.ofEpochMilli(session.savedMillis()).toString(),
         session.savedMillis(),
         end.rule(),

@@ -1,5 +1,6 @@
 package hearsay.journal.file;
 
+import hearsay.journal.file.migration.LegacySnapshots;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -29,9 +30,6 @@ public final class SessionJson {
   private static final int MAX_NUMBER_LENGTH = 400;
   private static final int MAX_NAME_LENGTH = 2_000;
 
-  /// Snapshot fields that earlier releases wrote. Readers ignore them.
-  private static final Set<String> RETIRED = Set.of("judgement", "reunion");
-
   /// The shared mapper. It escapes non-ASCII characters because text received from peers can
   /// contain unpaired surrogates, which UTF-8 cannot encode.
   public static final JsonMapper MAPPER =
@@ -53,7 +51,7 @@ public final class SessionJson {
           .addMixIn(Step.class, TypeTagged.class)
           .withConfigOverride(
               ClusterSnapshot.class,
-              type -> type.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties(RETIRED)))
+              type -> type.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties(LegacySnapshots.RETIRED_FIELDS)))
           .changeDefaultPropertyInclusion(
               parts -> parts.withValueInclusion(JsonInclude.Include.NON_NULL))
           .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)

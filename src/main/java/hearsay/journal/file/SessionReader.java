@@ -1,5 +1,6 @@
 package hearsay.journal.file;
 
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
@@ -128,8 +129,8 @@ public final class SessionReader {
               Integer.toString(declared.version()),
               Integer.toString(SessionHeader.VERSION)));
     }
-    if (declared.version() < SessionDetails.KEYED_VERSION) {
-      json = json.withAttribute(SessionDetails.Legacy.class, new SessionDetails.Legacy());
+    if (declared.version() < LegacyDetails.KEYED_VERSION) {
+      json = json.withAttribute(LegacyDetails.Cache.class, new LegacyDetails.Cache());
     }
     return read(line, SessionHeader.class);
   }

@@ -1,5 +1,6 @@
 package hearsay.journal.file;
 
+import hearsay.journal.file.migration.LegacySnapshots;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
@@ -53,13 +54,13 @@ final class SessionTypes extends SimpleModule {
     addDeserializer(String.class, new InterningReader());
     addSerializer(Detail.class, new SessionDetails.Writer());
     addDeserializer(Detail.class, new SessionDetails.Reader());
-    setDeserializerModifier(new SessionDetails.LegacyLosses());
+    setDeserializerModifier(new LegacySnapshots());
     text(ActorId.class, SessionTypes::actor);
     text(PeerAddress.class, PeerAddress::parse);
     text(ConsistencyLevel.class, SessionTypes::level);
     text(StateHash.class, SessionTypes::hash);
     write(VersionedCounter.class, (state, _) -> new Versioned(state.version(), state.value()));
-    read(Versioned.class, VersionedCounter.class, (part0, _) -> part0.state());
+    read(Versioned.class, VersionedCounter.class, (stored, _) -> stored.state());
     write(PnCounter.class, SessionTypes::encode);
     read(Integer.class, PnCounter.class, (number, context) -> StateTable.of(context).get(number));
     addDeserializer(CounterState.class, new StateReader());

@@ -20,101 +20,15 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses a recording's format version by its rules, and checks that what is read from a file
-/// suits them.
+/// Checks that the states and updates in a recording suit its rule.
 final class StoredRules {
   static final int MAX_PAYLOAD_CHARS = 1 << 16;
 
   /// The maximum number of siblings or dots in one cart.
   static final int MAX_BASIS_ROWS = 4_096;
 
-  private static final int CHUNK = 1_024;
 
   private StoredRules() {}
-
-  /// Returns the oldest format version that can hold the journal, so that older releases can read
-  /// it if possible.
-  static int version(Journal journal) {
-    int version = journal.base().rule().recordingVersion();
-    if (journal.base().environment().names() != null) {
-      version = Math.max(version, SessionHeader.NAMES_VERSION);
-    }
-    if (journal.base().environment().sideNames() != null) {
-      version = Math.max(version, SessionHeader.SIDES_VERSION);
-    }
-    if (journal.base().reachability().saved().seats() != null) {
-      version = Math.max(version, SessionHeader.SEATS_VERSION);
-    }
-    var discovery = journal.base().environment().discovery();
-    if (discovery != null && discovery.newcomers() != null) {
-      version = Math.max(version, SessionHeader.DISCOVERY_VERSION);
-    }
-    if (journal.base().nodes().values().stream().anyMatch(NodeSnapshot::isErased)) {
-      version = Math.max(version, SessionHeader.ERASE_VERSION);
-    }
-    if (journal.base().trackedRounds() != null) {
-      version = Math.max(version, SessionHeader.ROUNDS_VERSION);
-    }
-    if (journal.base().isManual() || !journal.base().waiting().isEmpty()) {
-      version = Math.max(version, SessionHeader.MANUAL_VERSION);
-    }
-    for (var flight : journal.base().flights().values()) {
-      version = Math.max(version, version(flight.message()));
-    }
-    for (long next = journal.begin();
-        version < SessionHeader.VERSION && next < journal.end();
-        next += CHUNK) {
-      for (var entry : journal.read(next, CHUNK)) {
-        version = Math.max(version, version(entry.event()));
-      }
-    }
-    return version;
-  }
-
-  /// An external node can send a message of any rule, which the receiver then ignores.
-  private static int version(JournalEvent event) {
-    return switch (event) {
-      case JournalEvent.ClusterStarted started ->
-          Math.max(
-              started.rule().recordingVersion(),
-              started.names() == null ? 0 : SessionHeader.NAMES_VERSION);
-      case JournalEvent.DiskErased _,
-          JournalEvent.Stepped(Step.Erase _, _),
-          JournalEvent.Stepped(Step.OnTime _, _) ->
-          SessionHeader.ERASE_VERSION;
-      case JournalEvent.Stepped(Step.OnDiscovery _, _) -> SessionHeader.DISCOVERY_VERSION;
-      case JournalEvent.SidesNamed _ -> SessionHeader.SIDES_VERSION;
-      case JournalEvent.Stepped(Step.Split split, _) when split.names() != null ->
-          SessionHeader.SIDES_VERSION;
-      case JournalEvent.RoundEvent _, JournalEvent.Stepped(Step.SetGossip _, _) ->
-          SessionHeader.ROUNDS_VERSION;
-      case JournalEvent.EventNamed _, JournalEvent.Stepped(Step.Local _, _) ->
-          SessionHeader.NAMES_VERSION;
-      case JournalEvent.Stepped _, JournalEvent.Continued _ -> SessionHeader.STEPS_VERSION;
-      case JournalEvent.FrameSent sent -> version(sent.message());
-      case JournalEvent.OperationsApplied applied
-          when applied.note() != null && applied.note().clock() != null ->
-          SessionHeader.MANUAL_VERSION;
-      case JournalEvent.DeliveryChanged _, JournalEvent.Moved _ -> SessionHeader.MANUAL_VERSION;
-      case JournalEvent.FrameHeld held when held.name() != null -> SessionHeader.MANUAL_VERSION;
-      case JournalEvent.ClusterEvent _,
-          JournalEvent.NodeEvent _,
-          JournalEvent.OperationEvent _,
-          JournalEvent.FrameEvent _,
-          JournalEvent.LinkEvent _,
-          JournalEvent.GossipEvent _,
-          JournalEvent.DiscoveryEvent _ ->
-          SessionHeader.BASE_VERSION;
-    };
-  }
-
-  private static int version(Message message) {
-    return switch (message) {
-      case Message.OfOperations _ -> Rule.OPERATIONS_CAUSAL.recordingVersion();
-      case Message.Whole whole -> whole.state().rule().recordingVersion();
-      case Message _ -> SessionHeader.BASE_VERSION;
-    };
-  }
 
   /// @throws MalformedValueException if a state does not suit the cluster or exceeds a limit
   static void check(ClusterSnapshot base) {

@@ -1,7 +1,7 @@
 package hearsay.journal.importer;
 
 import hearsay.base.text.Detail;
-import hearsay.base.text.LegacyDetails;
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;

@@ -918,8 +918,6 @@ public final class LabViewModel implements AutoCloseable {
         start.chosenProperty().get(),
         appearance.looks(),
         panes.saved(),
-        loaded.arePanesKnown(),
-        loaded.areLessonsKnown(),
         notes.placeProperty().get(),
         activity.toSettings());
   }

@@ -121,8 +121,7 @@ public record ConformanceReport(
                 .putObject(topic.title())
                 .put("passed", count(some, Outcome.PASSED))
                 .put("failed", count(some, Outcome.FAILED))
-                .put("skipped", count(some, Outcome.SKIPPED))
-                .put("leftOut", count(some, Outcome.SKIPPED)));
+                .put("skipped", count(some, Outcome.SKIPPED)));
     var cases = root.putArray("cases");
     for (var result : results) {
       var each =
@@ -130,13 +129,10 @@ public record ConformanceReport(
               .addObject()
               .put("topic", result.topic().title())
               .put("id", result.id())
-              .put("name", CaseTitles.jsonName(result.id()))
               .put("title", CaseTitles.of(result.id()))
               .put("rule", result.rule())
               .put("status", result.outcome().name().toLowerCase(Locale.ROOT))
               .put("message", result.message())
-              .put("outcome", name(result.outcome()))
-              .put("words", result.message())
               .put("millis", result.millis());
       if (result.outcome() == Outcome.FAILED) {
         var transcript = each.putArray("exchanged");
@@ -152,14 +148,6 @@ public record ConformanceReport(
       }
     }
     return root;
-  }
-
-  private static String name(Outcome outcome) {
-    return switch (outcome) {
-      case PASSED -> "passed";
-      case FAILED -> "failed";
-      case SKIPPED -> "left out";
-    };
   }
 
   private Map<Topic, List<CaseResult>> byTopic() {

@@ -74,7 +74,7 @@ public final class ConformanceSuite {
         .toList();
   }
 
-  /// Runs the cases whose topic, ID or any alias matches the filter.
+  /// Runs the cases whose topic, ID or title matches the filter.
   ///
   /// @throws IOException if the node cannot be reached
   public static ConformanceReport run(NodeUnderTest target, Predicate<String> isWanted)
@@ -82,8 +82,7 @@ public final class ConformanceSuite {
     var wanted =
         cases(target.rule()).stream()
             .filter(each ->
-                isWanted.test(each.topic().title())
-                    || CaseTitles.aliases(each.id()).stream().anyMatch(isWanted))
+                Stream.of(each.topic().title(), each.id(), CaseTitles.of(each.id())).anyMatch(isWanted))
             .toList();
     return new ConformanceSuite(target, ownAddress(target)).run(wanted);
   }

@@ -2,6 +2,8 @@ package hearsay.base.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.file.migration.LegacyDetails;
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.journal.event.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +33,7 @@ class DetailTest {
   void everyTextIsUsedByTheSourceOrByOldRecordings() throws IOException {
     var unused = new HashSet<>(ResourceBundle.getBundle("hearsay.base.text.details").keySet());
     unused.removeAll(findInSource("\"([\\w.]+)\""));
-    unused.removeAll(ResourceBundle.getBundle("hearsay.base.text.legacy-details").keySet());
+    unused.removeAll(ResourceBundle.getBundle("hearsay.journal.file.migration.legacy-details").keySet());
     unused.remove("topology.trace");
     unused.remove("rule.equality"); // in recordings of version 8
     for (var topology : Topology.values()) {
@@ -53,12 +55,12 @@ class DetailTest {
 
   @Test
   void everyLegacySentenceMapsToItsKeyAndBack() {
-    var table = ResourceBundle.getBundle("hearsay.base.text.legacy-details");
+    var table = ResourceBundle.getBundle("hearsay.journal.file.migration.legacy-details");
     for (var key : table.keySet()) {
       var sentence = table.getString(key).replaceAll("\\{(\\d)\\*?}", "7$1");
       var detail = LegacyDetails.parse(sentence);
       assertThat(key).matches(detail::hasKey).matches(Detail::isKnown);
-      assertThat(LegacyDetails.format(detail)).isEqualTo(sentence);
+      assertThat(LegacySentences.format(detail)).isEqualTo(sentence);
     }
   }
 

@@ -80,9 +80,9 @@ class LessonCommandTest {
         .containsExactlyElementsOf(Course.LESSONS)
         .containsExactlyInAnyOrderElementsOf(LessonLibrary.open().ids());
     assertThat(out.toString().lines())
-        .as("ID, duration and description")
-        .allMatch(line -> line.split(" {2,}").length == 3)
-        .anyMatch(line -> line.matches("cant-have-it-all +\\d+ min {2}The CAP theorem – .+"));
+        .as("ID, duration, title, idea and place")
+        .allMatch(line -> line.split(" {2,}").length == 5)
+        .anyMatch(line -> line.matches("cant-have-it-all +\\d+ min {2}The CAP theorem {2}.+"));
     var lines = out.toString().lines().toList();
     assertThat(lines.get(2))
         .endsWith(

@@ -51,9 +51,9 @@ class NodeCommandTest {
         "node --listen 127.0.0.1:0 --fanout 0 | @CLI range --fanout 1 4096 0",
         "node --listen 127.0.0.1:0 --max-sync-peers x | '--max-sync-peers': @CLI number.invalid x",
         "node --listen 127.0.0.1:0 --rule most | pn, versioned",
-        "node --listen 127.0.0.1:0 --mistake haste | @CLI mistake.haste",
-        "node --listen 127.0.0.1:0 --rule part0 --mistake sums | @CLI mistake.rule",
-        "lab --rule part0 --mistake sums | @CLI mistake.lesson",
+        "node --listen 127.0.0.1:0 --bug early-ack | @CLI mistake.haste",
+        "node --listen 127.0.0.1:0 --rule versioned --bug sums | @CLI mistake.rule",
+        "lab --rule versioned --bug sums | @CLI mistake.lesson",
         "node --listen 127.0.0.1:0 --repair | @CLI repair.log",
         "node --listen 127.0.0.1:0 --data-dir x | @CLI directory.name",
         "node --listen 127.0.0.1:0 --tls-cert x | node: Missing required argument(s):"

@@ -50,8 +50,8 @@ class CheckNodeCommandTest {
               "check-node",
               address(listener),
               "--case",
-              "It counts the news of a frame",
-              "--patience",
+              "applies-update",
+              "--timeout",
               "200ms");
 
       assertThat(code).isEqualTo(1);

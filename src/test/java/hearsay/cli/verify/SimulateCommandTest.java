@@ -90,7 +90,7 @@ class SimulateCommandTest {
 
   @Test
   void knowledgeThatGotLessIsNamedByItsEntryThoughTheValueRose() {
-    run("--seed 100 --mistake sums");
+    run("--seed 100 --bug sums");
 
     Approvals.verify(
         "simulate-shrunk", (err.toString() + out).replace("@" + Version.commit(), "@COMMIT"));
@@ -118,11 +118,11 @@ class SimulateCommandTest {
   @Test
   @Tag("long")
   void aProgramIsToldHowRealNodesEnd() {
-    run("--mistake sums --real --json");
+    run("--bug sums --real --json");
 
     var real = Json.parse(out.toString().getBytes(UTF_8)).path("real");
-    assertThat(real.path("endsAlike").isBoolean()).isTrue();
-    assertThat(real.path("endsAlike").asBoolean()).isEqualTo(real.path("differences").isEmpty());
+    assertThat(real.path("sameFinalState").isBoolean()).isTrue();
+    assertThat(real.path("sameFinalState").asBoolean()).isEqualTo(real.path("differences").isEmpty());
   }
 
   @Test
@@ -156,7 +156,7 @@ class SimulateCommandTest {
 
   @Test
   void whatIsExcusedIsSaid() {
-    run("--schedules 5 --nodes 2..4 --rule part0");
+    run("--schedules 5 --nodes 2..4 --rule versioned");
     run("--seed 11 --rule pn");
 
     assertThat(out.toString())
@@ -181,11 +181,11 @@ class SimulateCommandTest {
 
   @Test
   void aProgramIsToldHowToHaveABrokenLawAgain() {
-    int code = run("--schedules 50 --mistake sums --json");
+    int code = run("--schedules 50 --bug sums --json");
 
     var broken = Json.parse(out.toString().getBytes(UTF_8)).path("violation");
     assertThat(code).isEqualTo(1);
-    assertThat(broken.path("law").asString()).isNotEmpty();
+    assertThat(broken.path("invariant").asString()).isNotEmpty();
     assertThat(broken.path("replay").asString())
         .isEqualTo(
             "hearsay simulate --seed %d --bug sums --open".formatted(broken.path("seed").asLong()));
@@ -207,7 +207,7 @@ class SimulateCommandTest {
   void aBrokenLawNamesItsSeedShrinksAndBecomesASession() throws IOException, SessionException {
     var file = directory.resolve("broken.hearsay");
 
-    int code = run("--schedules 50 --mistake sums --save " + file);
+    int code = run("--schedules 50 --bug sums --save " + file);
 
     assertThat(code).isEqualTo(1);
     assertThat(err.toString())
@@ -225,8 +225,8 @@ class SimulateCommandTest {
 
   @Test
   void aShrunkRunIsToldInWordsWithTheHealingAtItsEnd() {
-    run("--seed 3 --nodes 5 --mistake sums");
-    run("--seed 1 --mistake addition");
+    run("--seed 3 --nodes 5 --bug sums");
+    run("--seed 1 --bug addition");
 
     assertThat(out.toString())
         .contains("%", "all links heal")
@@ -248,13 +248,13 @@ class SimulateCommandTest {
 
   @Test
   void partZeroLosesOneOfTwoClicksAtOnce() {
-    assertThat(run("--rule part0 --least")).isZero();
+    assertThat(run("--rule versioned --minimal")).isZero();
     Approvals.verify("simulate-minimal", out.toString());
   }
 
   @Test
   void aProgramIsToldTheLeastThatShowsAMistake() {
-    assertThat(run("--mistake sums --json")).isZero();
+    assertThat(run("--bug sums --json")).isZero();
     assertThat(out.toString())
         .hasLineCount(1)
         .containsPattern("\"steps\":\\[\"[^\"]*n1[^\"]*\",\"[^\"]*n2[^\"]*\"]");
@@ -266,9 +266,9 @@ class SimulateCommandTest {
     "--schedules 0, @CLI simulate.schedules",
     "--seed many, @CLI simulate.seed many",
     "--seed 9999999999999999999, @CLI simulate.seed 9999999999999999999",
-    "--least, @CLI simulate.least",
-    "--least --rule part0 --seed 3, @CLI simulate.least",
-    "--mistake clock --rule part0, @CLI mistake.rule",
+    "--minimal, @CLI simulate.least",
+    "--minimal --rule versioned --seed 3, @CLI simulate.least",
+    "--bug clock --rule versioned, @CLI mistake.rule",
     "--dissemination --nodes 5, 10..1000000",
     "--nodes 5..2, @CLI range.backwards 5..2",
     "--kill 10, @CLI simulate.dissemination --kill",
@@ -295,7 +295,7 @@ class SimulateCommandTest {
   @Tag("long")
   void aLawThatBreaksOnlyAfterLongWaitingIsMarkedWithinTheRecording()
       throws IOException, SessionException {
-    var session = saved("--seed 25 --mistake silence");
+    var session = saved("--seed 25 --bug silence");
 
     assertThat(session.bookmarks())
         .isNotEmpty()
@@ -304,7 +304,7 @@ class SimulateCommandTest {
 
   @Test
   void whatWasCountedLongAgoIsShrunkAway() {
-    run("--seed 3 --mistake sums");
+    run("--seed 3 --bug sums");
 
     assertThat(out.toString()).contains("Smallest").doesNotContain("n0");
   }

@@ -9,15 +9,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class LevelOptionTest {
   @ParameterizedTest
-  @CsvSource({
-    "simple, LECTURE",
-    "details, EXPLORE",
-    "lecture, LECTURE",
-    "Explore, EXPLORE",
-    "expert, EXPLORE",
-    "EXPERT, EXPLORE"
-  })
-  void releasedNamesAreAliases(String word, DetailLevel expected) {
+  @CsvSource({"simple, LECTURE", "Details, EXPLORE"})
+  void aLevelIsChosenByItsKeyword(String word, DetailLevel expected) {
     var parsed = RootCommand.commandLine().parseArgs("lab", "--level", word).subcommand();
 
     assertThat(parsed.matchedOption("--level").<DetailLevel>getValue()).isEqualTo(expected);

@@ -2,6 +2,7 @@ package hearsay.engine.crdt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.engine.crdt.migration.OldRuleNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,21 +14,21 @@ class RuleTest {
   /// Files, messages and lesson hashes depend on these. Add rows, but never change one.
   private static final String RELEASED =
       """
-      keyword            | notation           | stored name        | recorded name      | version | wire code
-      pn                 | pn                 | pn                 | PN                 | 6       | -1
-      versioned          | versioned          | part0              | PART0              | 6       | -1
-      lww                | lww                | lww                | LWW                | 7       | 0
-      siblings           | siblings           | siblings           | SIBLINGS           | 7       | 1
-      or-set             | or-set             | or-set             | OR_SET             | 7       | 2
-      custom-counter     | custom-counter     | custom-counter     | CUSTOM_COUNTER     | 8       | -1
-      custom-cart        | custom-cart        | custom-cart        | CUSTOM_CART        | 8       | 3
-      operations-arrival | operations arrival | operations-arrival | OPERATIONS_ARRIVAL | 10      | -1
-      operations-fifo    | operations fifo    | operations-fifo    | OPERATIONS_FIFO    | 10      | -1
-      operations         | operations causal  | operations         | OPERATIONS_CAUSAL  | 10      | -1
+      keyword            | notation           | wire code
+      pn                 | pn                 | -1
+      versioned          | versioned          | -1
+      lww                | lww                | 0
+      siblings           | siblings           | 1
+      or-set             | or-set             | 2
+      custom-counter     | custom-counter     | -1
+      custom-cart        | custom-cart        | 3
+      operations-arrival | operations arrival | -1
+      operations-fifo    | operations fifo    | -1
+      operations         | operations causal  | -1
       """;
 
   @Test
-  void namesCodesAndVersionsAreTheReleasedOnes() {
+  void namesAndCodesAreTheReleasedOnes() {
     var released = RELEASED.lines().skip(1).map(row -> List.of(row.split(" *\\| "))).toList();
 
     assertThat(Rule.values())
@@ -39,20 +40,17 @@ class RuleTest {
     return List.of(
         rule.keyword(),
         rule.notation(),
-        rule.storedName(),
-        rule.recordedName(),
-        Integer.toString(rule.recordingVersion()),
         Integer.toString(rule.wireCode()));
   }
 
   @Test
   void noTwoRulesShareANameOrAWireCode() {
-    assertThat(Rule.values()).extracting(Rule::recordedName).doesNotHaveDuplicates();
+    assertThat(Rule.values()).extracting(Rule::keyword).doesNotHaveDuplicates();
     assertThat(Stream.of(Rule.values()).map(Rule::wireCode).filter(code -> code >= 0))
         .doesNotHaveDuplicates();
     for (var rule : Rule.BUILT_IN) {
-      assertThat(List.of(rule.keyword(), rule.storedName(), rule.recordedName(), rule.name()))
-          .allSatisfy(name -> assertThat(Rule.parse(name)).contains(rule));
+      assertThat(Rule.parse(rule.keyword())).contains(rule);
+      assertThat(Rule.parse(OldRuleNames.upgrade(rule.name()))).contains(rule);
     }
   }
 

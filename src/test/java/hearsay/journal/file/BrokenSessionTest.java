@@ -178,11 +178,11 @@ class BrokenSessionTest {
         Arguments.of(
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
-            "\"version\":6",
+            "\"version\":17",
             "\"version\":18,\"x\":[{}]",
             RECORDING.text("line", "1", RECORDING.text("newer", "18", "17"))),
         Arguments.of(
-            "\"version\":6,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
+            "\"version\":17,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"rule\":\"PN\"",
             "\"rule\":\"XX\"",

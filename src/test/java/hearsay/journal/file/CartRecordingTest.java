@@ -49,21 +49,6 @@ class CartRecordingTest {
     }
   }
 
-  @Test
-  void onlyARecordingThatMentionsACartHasVersionSeven() throws IOException {
-    var carts = run(Rule.LWW);
-    var counters = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
-
-    assertThat(SessionFixtures.lines(SessionFixtures.of(counters.spread(1))).getFirst())
-        .contains("\"version\":6");
-    counters.send("n1", "n2", new Message.CartPush(carts.state("n1")));
-    carts.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));
-    for (var journal : List.of(carts.journal(), counters.spread(1))) {
-      assertThat(SessionFixtures.lines(SessionFixtures.of(journal)).getFirst())
-          .contains("\"version\":7");
-    }
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

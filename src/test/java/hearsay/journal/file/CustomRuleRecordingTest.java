@@ -29,7 +29,7 @@ class CustomRuleRecordingTest {
   @ParameterizedTest
   @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
   @Tag("long")
-  void runIsReadBackAsVersionEightWithAndWithoutABaseSnapshot(Rule rule) throws Exception {
+  void runIsReadBackWithAndWithoutABaseSnapshot(Rule rule) throws Exception {
     var run = CustomJournal.sample(rule);
     var whole = run.journal();
     for (int i = 0; i < 1_500; i++) {
@@ -42,22 +42,11 @@ class CustomRuleRecordingTest {
       var lines = SessionFixtures.lines(SessionFixtures.of(journal));
       var read = SessionFixtures.read(lines).journal();
 
-      assertThat(lines.getFirst()).contains("\"version\":8");
       SessionFixtures.assertSame(read, journal, journal == whole ? 1 : 501);
       assertThat(read.latest().ruleName()).isEqualTo(CustomJournal.NAME);
       assertThat(Verdict.of(read.latest()))
           .isEqualTo(new Verdict.MergeFailed(List.of("n2"), CustomJournal.FAULT));
     }
-  }
-
-  @ParameterizedTest
-  @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
-  void strayMessageOfACustomRuleNeedsVersionEight(Rule rule) throws IOException {
-    var counters = Story.of(Rule.PN, "n1", "n2");
-    counters.send("n1", "n2", Message.Whole.push(CustomJournal.sample(rule).state("n1")));
-
-    assertThat(SessionFixtures.lines(SessionFixtures.of(counters.spread(1))).getFirst())
-        .contains("\"version\":8");
   }
 
   @ParameterizedTest

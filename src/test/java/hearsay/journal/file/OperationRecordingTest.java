@@ -42,7 +42,6 @@ class OperationRecordingTest {
   void recordingTellsWhatBecameOfEachOperation() throws Exception {
     var journal = open("causal");
 
-    assertThat(StoredRules.version(journal)).isEqualTo(10);
     assertThat(
             journal.read(journal.begin(), Integer.MAX_VALUE).stream()
                 .filter(entry -> entry.event() instanceof JournalEvent.FrameDelivered)

@@ -101,15 +101,14 @@ class RoundTripTest {
     SessionFixtures.assertSame(read.journal(), journal, 211);
   }
 
-  /// Older programs refuse what they would not understand, and nothing else.
   @Test
   void everySessionIsWrittenInTheCurrentVersion() throws Exception {
     var plain = SessionFixtures.of(SessionFixtures.journal(new JournalEvent.Paused()));
     var marks = List.of(new Bookmark(0, "begin"), Bookmark.of(1, "as long as it takes ".repeat(9)));
     var noted = new Session(plain.journal(), marks, Map.of(), 0);
 
-    assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":6");
-    assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":6");
+    assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":17");
+    assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":17");
     assertThat(SessionFixtures.read(SessionFixtures.packed(noted)).bookmarks()).isEqualTo(marks);
   }
 
@@ -123,7 +122,7 @@ class RoundTripTest {
             .toList();
     var lines =
         unseated.stream()
-            .map(line -> line.replace("\"version\":15", "\"version\":1"))
+            .map(line -> line.replace("\"version\":17", "\"version\":1"))
             .map(line -> line.replaceFirst(",\"originMillis\":\\d+", ""))
             .map(line ->
                 line.startsWith("{\"base\"")

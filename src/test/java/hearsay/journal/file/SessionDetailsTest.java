@@ -3,6 +3,7 @@ package hearsay.journal.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.base.text.Detail;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class SessionDetailsTest {
           .withAttribute(StateTable.class, new StateTable())
           .withAttribute(MemoryBudget.class, new MemoryBudget(1 << 20));
   private final ObjectReader legacy =
-      json.withAttribute(SessionDetails.Legacy.class, new SessionDetails.Legacy());
+      json.withAttribute(LegacyDetails.Cache.class, new LegacyDetails.Cache());
 
   @Test
   void onlyOldRecordingsHaveTheirSentencesMapped() {
@@ -36,9 +37,9 @@ class SessionDetailsTest {
   }
 
   @Test
-  void exportsKeepTheReleasedSentence() {
+  void exportsHaveKeys() {
     assertThat(SessionJson.MAPPER.writeValueAsString(Detail.of("lost")))
-        .isEqualTo("\"lost on the way\"");
+        .isEqualTo("[\"lost\"]");
   }
 
   @ParameterizedTest

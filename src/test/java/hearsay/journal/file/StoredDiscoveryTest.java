@@ -16,19 +16,18 @@ class StoredDiscoveryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "show inside; join, false, 11",
-    "crash discovery, false, 16",
-    "crash discovery, true, 9",
-    "crash discovery; join, true, 16"
+    "show inside; join, false",
+    "crash discovery, false",
+    "crash discovery, true",
+    "crash discovery; join, true"
   })
-  void onlyARecordingThatNeedsItHasVersion16(String steps, boolean isCompacted, int version)
+  void nodesThatAwaitTheirPeersAreReadBack(String steps, boolean isCompacted)
       throws Exception {
     var whole = Stories.record(Rule.PN, "nodes 2; " + steps).journal();
     var journal = isCompacted ? Journal.recorded(whole.latest(), List.of()) : whole;
 
     var lines = SessionFixtures.lines(SessionFixtures.of(journal));
 
-    assertThat(lines.getFirst()).contains("\"version\":" + version);
     assertThat(SessionFixtures.read(lines).journal().latest().awaitingPeers())
         .isEqualTo(whole.latest().awaitingPeers());
   }

@@ -19,22 +19,20 @@ class StoredErasureTest {
 
   @ParameterizedTest
   @CsvSource({
-    "log on; crash n2; restart n2, false, 11",
-    "log on; crash n2, true, 15",
-    "log on; crash n2; erase n2, false, 17",
-    "log on; crash n2; erase n2, true, 17",
-    "crash n2; erase n2, false, 17",
-    "crash n2; erase n2, true, 15"
+    "log on; crash n2; restart n2, false",
+    "log on; crash n2, true",
+    "log on; crash n2; erase n2, false",
+    "log on; crash n2; erase n2, true",
+    "crash n2; erase n2, false",
+    "crash n2; erase n2, true"
   })
-  void onlyARecordingThatNeedsItHasVersion17(String steps, boolean isCompacted, int version)
+  void recoverableNodesAreReadBack(String steps, boolean isCompacted)
       throws Exception {
     var whole = Stories.record(Rule.PN, "nodes 2; " + steps).journal();
     var journal = isCompacted ? Journal.recorded(whole.latest(), List.of()) : whole;
 
     var lines = SessionFixtures.lines(SessionFixtures.of(journal));
 
-    assertThat(lines.getFirst()).contains("\"version\":" + version);
-    assertThat(String.join("\n", lines).matches("(?is).*erase.*")).isEqualTo(version == 17);
     assertThat(SessionFixtures.read(lines).journal().latest().recoverable())
         .isEqualTo(whole.latest().recoverable());
   }

@@ -23,10 +23,9 @@ class StoredSidesTest {
   }
 
   @Test
-  void splitWithoutNamesIsWrittenAsInVersion11() throws Exception {
+  void splitWithoutNamesStoresNone() throws Exception {
     var lines = SessionFixtures.lines(Stories.record(Rule.PN, "nodes 3; split n1 n2 | n3"));
 
-    assertThat(lines.getFirst()).contains("\"version\":11");
     assertThat(lines).noneMatch(line -> line.contains("ames\""));
   }
 
@@ -38,7 +37,6 @@ class StoredSidesTest {
 
     var lines = SessionFixtures.lines(SessionFixtures.of(journal));
 
-    assertThat(lines.getFirst()).contains("\"version\":" + (isCompacted ? 15 : 14));
     assertThat(names(SessionFixtures.read(lines).journal())).containsExactly("West", "B");
   }
 
@@ -78,7 +76,7 @@ class StoredSidesTest {
     var journal = Journal.recorded(whole.latest(), List.of());
 
     assertThat(SessionFixtures.lines(SessionFixtures.of(journal)))
-        .noneMatch(line -> line.contains("seats") || line.contains("\"version\":15"));
+        .noneMatch(line -> line.contains("seats"));
   }
 
   @ParameterizedTest

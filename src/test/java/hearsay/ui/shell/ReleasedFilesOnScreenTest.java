@@ -47,7 +47,6 @@ class ReleasedFilesOnScreenTest {
     lab.until(() -> listedEvents() == 0);
     var saved = lab.onFx(lab.viewModel()::settings);
     assertThat(saved.panes().filters()).isEqualTo(Map.of("mine", "node=n2"));
-    assertThat(saved.arePanesKnown()).isTrue();
 
     // A broken search would list nothing either, so check that plain text finds its events.
     lab.run(() -> ((TextField) lab.node("#eventSearch")).setText("n2"));

@@ -184,8 +184,6 @@ class SavedSettingsTest {
         base.start(),
         base.looks(),
         base.panes(),
-        false,
-        false,
         null,
         new LabSettings.Activity(files, hints, ""));
   }

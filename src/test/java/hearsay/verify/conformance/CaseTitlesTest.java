@@ -23,19 +23,17 @@ class CaseTitlesTest {
   }
 
   @Test
-  void selectsByNameOrTitleAndKeepsTheNameInJson() throws Exception {
-    var name = "It stays on the list";
+  void selectsByIdOrTitle() throws Exception {
     var title = CaseTitles.of("heartbeats");
     try (var node = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var address = new PeerAddress("127.0.0.1", node.getLocalPort());
       var subject = new NodeUnderTest(address, Rule.PN, null, null, null, Duration.ofSeconds(15));
-      for (var wanted : List.of("heartbeats", name, title)) {
+      for (var wanted : List.of("heartbeats", title)) {
         var report = ConformanceSuite.run(subject, wanted::equals);
 
         assertThat(report.results()).hasSize(1);
         assertThat(report.lines(true).getFirst()).endsWith(title);
         assertThat(report.json().at("/cases/0/id").asString()).isEqualTo("heartbeats");
-        assertThat(report.json().at("/cases/0/name").asString()).isEqualTo(name);
         assertThat(report.json().at("/cases/0/title").asString()).isEqualTo(title);
       }
     }

@@ -44,17 +44,16 @@ class MarkTest {
   }
 
   @Test
-  void skippedCaseKeepsTheExitStatusAndBothSetsOfJsonFields() {
+  void skippedCaseKeepsTheExitStatusAndIsListedInJson() {
     var report = report(results(Rule.PN, "applies-update", Outcome.SKIPPED));
     var json = report.json();
 
     assertThat(report.isPassed()).isTrue();
     assertThat(json.at("/topics/framing/skipped").asInt()).isOne();
-    assertThat(json.at("/topics/framing/leftOut").asInt()).isOne();
-    assertThat(List.of("id", "name", "status", "outcome", "message", "words"))
+    assertThat(List.of("id", "status", "message"))
         .map(field -> json.at("/cases/0/" + field).asString())
         .containsExactly(
-            "applies-update", "It counts the news of a frame", "skipped", "left out", "why", "why");
+            "applies-update", "skipped", "why");
   }
 
   @Test

@@ -45,11 +45,11 @@ class ProtocolRulesTest {
   }
 
   @Test
-  void noAliasSelectsTwoThings() {
-    var aliases =
-        CASES.stream().map(Case::id).distinct().map(CaseTitles::aliases).flatMap(List::stream);
+  void noNameSelectsTwoThings() {
+    var names =
+        CASES.stream().map(Case::id).distinct().flatMap(id -> Stream.of(id, CaseTitles.of(id)));
 
-    assertThat(Stream.concat(aliases, Stream.of(Topic.values()).map(Topic::title)))
+    assertThat(Stream.concat(names, Stream.of(Topic.values()).map(Topic::title)))
         .doesNotHaveDuplicates();
   }
 

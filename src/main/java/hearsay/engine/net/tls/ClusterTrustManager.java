@@ -1,5 +1,6 @@
 package hearsay.engine.net.tls;
 
+import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.net.tls.TlsRejection.Reason;
 import hearsay.engine.net.tls.TlsRejection.UntrustedCertificateException;
@@ -80,7 +81,7 @@ final class ClusterTrustManager extends X509ExtendedTrustManager {
           "its certificate was issued by an untrusted CA: " + Printable.shortened(issuer));
     }
     if (!members.test(chain[0].getSerialNumber())) {
-      throw new UntrustedCertificateException(Reason.WITHDRAWN, "its certificate was withdrawn");
+      throw new UntrustedCertificateException(Reason.WITHDRAWN, Detail.of("certificate.withdrawn"));
     }
   }
 
@@ -112,7 +113,7 @@ final class ClusterTrustManager extends X509ExtendedTrustManager {
     var names = PeerNames.of(chain[0]);
     if (host == null || !names.covers(host, true)) {
       throw new UntrustedCertificateException(
-          Reason.NAME, "its certificate stands for %s, not for %s".formatted(names.name(), host));
+          Reason.NAME, Detail.of("certificate.other", names.name(), String.valueOf(host)));
     }
   }
 

@@ -9,7 +9,7 @@ public final class TlsRejectedException extends IOException {
   private final transient TlsRejection refusal;
 
   public TlsRejectedException(TlsRejection refusal) {
-    super(refusal.text());
+    super(refusal.detail().toString());
     this.refusal = refusal;
   }
 

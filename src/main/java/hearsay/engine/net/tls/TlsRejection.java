@@ -1,14 +1,13 @@
 package hearsay.engine.net.tls;
 
 import hearsay.base.text.Detail;
-import hearsay.base.text.LegacyDetails;
 import hearsay.base.text.Printable;
 import java.security.cert.CertificateException;
 import java.util.Objects;
 import javax.net.ssl.SSLException;
 
-/// The reason why a TLS connection was rejected. `text` is a user-facing message about the peer.
-public record TlsRejection(Reason reason, String text) {
+/// The reason why a TLS connection was rejected. `detail` is a user-facing message about the peer.
+public record TlsRejection(Reason reason, Detail detail) {
   /// The text that appears in the message of an [SSLException] if the peer sent a TLS alert.
   private static final String ALERT = "Received fatal alert: ";
 
@@ -38,23 +37,22 @@ public record TlsRejection(Reason reason, String text) {
   static final class UntrustedCertificateException extends CertificateException {
     private static final long serialVersionUID = 1L;
 
-    private final Reason reason;
+    private final transient TlsRejection rejection;
+
+    UntrustedCertificateException(Reason reason, Detail detail) {
+      super(detail.toString());
+      rejection = new TlsRejection(reason, detail);
+    }
 
     UntrustedCertificateException(Reason reason, String text) {
-      super(text);
-      this.reason = reason;
+      this(reason, Detail.literal(text));
     }
-  }
-
-  /// Returns the user-facing text, in translatable form if it is a known message.
-  public Detail detail() {
-    return LegacyDetails.parse(text);
   }
 
   public static TlsRejection of(SSLException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof UntrustedCertificateException untrusted) {
-        return new TlsRejection(untrusted.reason, String.valueOf(untrusted.getMessage()));
+        return untrusted.rejection;
       }
     }
     var message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
@@ -62,12 +60,12 @@ public record TlsRejection(Reason reason, String text) {
     if (alertAt >= 0) {
       var alert = message.substring(alertAt + ALERT.length()).replace('_', ' ');
       return alert.equals("unexpected message")
-          ? new TlsRejection(Reason.PLAINTEXT, "it does not encrypt")
-          : new TlsRejection(Reason.BY_PEER, "the peer rejected this node: " + alert);
+          ? new TlsRejection(Reason.PLAINTEXT, Detail.of("tls.none"))
+          : new TlsRejection(Reason.BY_PEER, Detail.literal("the peer rejected this node: " + alert));
     }
     return message.contains("Empty client certificate")
-        ? new TlsRejection(Reason.NO_CERTIFICATE, "the peer did not present a certificate")
+        ? new TlsRejection(Reason.NO_CERTIFICATE, Detail.literal("the peer did not present a certificate"))
         : new TlsRejection(
-            Reason.HANDSHAKE, "TLS 1.3 handshake failed: " + Printable.shortened(message));
+            Reason.HANDSHAKE, Detail.literal("TLS 1.3 handshake failed: " + Printable.shortened(message)));
   }
 }

@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.file;
 
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.Quantities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -251,7 +252,9 @@ final class LessonReader {
   }
 
   private static Rule namedRule(YamlValue value) {
-    return Rule.parse(value.oneOf(Rule.NAMES, name -> name)).orElseThrow();
+    return Rule.parse(OldRuleNames.upgrade(value.text()))
+        .filter(Rule.LISTED::contains)
+        .orElseGet(() -> value.oneOf(Rule.LISTED, Rule::keyword));
   }
 
   private static Topology topology(YamlValue value) {

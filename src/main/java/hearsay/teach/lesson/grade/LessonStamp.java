@@ -19,7 +19,7 @@ public record LessonStamp(String hash, long seed) {
     return new LessonStamp(LessonHash.of(lesson), seed);
   }
 
-  /// Adds the stamp to a recording, as a bookmark that older Hearsay releases can read.
+  /// Adds the stamp to a recording, as a bookmark.
   public Session addTo(Session session) {
     var bookmarks = new ArrayList<>(session.bookmarks());
     var label = "Lesson hash: " + hash + " (" + seed + ")";

@@ -33,8 +33,7 @@ public final class StudentSeed {
     return NUMBER.matcher(name).matches() ? of(name) : hash(name);
   }
 
-  /// Adds the value of `--seed` to a recording. The value is stored as a bookmark, so that older
-  /// Hearsay releases can still open the recording.
+  /// Adds the value of `--seed` to a recording. The value is stored as a bookmark.
   public static Session label(Session session, String seed) {
     var bookmarks = new ArrayList<>(session.bookmarks());
     bookmarks.addFirst(Bookmark.of(session.journal().begin(), LABEL + seed));

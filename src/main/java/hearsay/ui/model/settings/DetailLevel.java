@@ -1,5 +1,6 @@
 package hearsay.ui.model.settings;
 
+import java.util.stream.Stream;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -14,17 +15,13 @@ public enum DetailLevel {
     return this == LECTURE ? EXPLORE : LECTURE;
   }
 
-  /// The level's name on the command line and in presets.
+  /// The level's name on the command line, in presets and in the settings.
   public String keyword() {
     return this == LECTURE ? "simple" : "details";
   }
 
-  /// Finds a level by its keyword or a released alias, ignoring case.
+  /// Finds a level by its keyword, ignoring case.
   public static Optional<DetailLevel> parse(String text) {
-    return switch (text.strip().toLowerCase(Locale.ROOT)) {
-      case "simple", "lecture" -> Optional.of(LECTURE);
-      case "details", "explore", "expert" -> Optional.of(EXPLORE);
-      default -> Optional.empty();
-    };
+    return Stream.of(values()).filter(it -> it.keyword().equalsIgnoreCase(text)).findFirst();
   }
 }

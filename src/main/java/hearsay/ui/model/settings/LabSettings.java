@@ -11,15 +11,11 @@ import org.jspecify.annotations.Nullable;
 /// The settings saved between launches. The [Start] settings change only when the user asks to save
 /// them, so that a temporary experiment does not affect the next launch.
 ///
-/// @param arePanesKnown unused, like `areLessonsKnown`
-/// @param areLessonsKnown unused; it is kept so that an older release finds its setting unchanged
 /// @param notes the bounds of the teacher notes window; null if it was never opened
 public record LabSettings(
     Start start,
     Looks looks,
     Panes panes,
-    boolean arePanesKnown,
-    boolean areLessonsKnown,
     @Nullable NotesBounds notes,
     Activity activity) {
   public static final double MIN_SCALE = 0.5;
@@ -43,8 +39,6 @@ public record LabSettings(
               GraphViewport.ALL),
           new Looks(null, 1, "", KeyChoice.DEFAULT),
           Panes.DEFAULT,
-          false,
-          false,
           null);
 
   /// The start-up settings, which the command line can override. If `isDark` is null, the theme
@@ -183,10 +177,8 @@ public record LabSettings(
       Start start,
       Looks looks,
       Panes panes,
-      boolean arePanesKnown,
-      boolean areLessonsKnown,
       @Nullable NotesBounds notes) {
-    this(start, looks, panes, arePanesKnown, areLessonsKnown, notes, Activity.NONE);
+    this(start, looks, panes, notes, Activity.NONE);
   }
 
   /// Throws [IllegalArgumentException] for invalid values, which a hand-edited file may contain.
@@ -200,8 +192,6 @@ public record LabSettings(
         DEFAULT.start,
         new Looks(looks.isMotionReduced, DEFAULT.looks.scale, looks.language, looks.keys),
         Panes.DEFAULT.withFilters(panes.filters),
-        arePanesKnown,
-        areLessonsKnown,
         notes,
         activity);
   }

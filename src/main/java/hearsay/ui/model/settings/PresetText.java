@@ -1,5 +1,7 @@
 package hearsay.ui.model.settings;
 
+import hearsay.ui.model.settings.migration.OldSettings;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
@@ -84,12 +86,12 @@ record PresetText(Map<String, Line> entries) {
 
     Rule rule() {
       var keywords = Rule.BUILT_IN.stream().map(Rule::keyword).toList();
-      return Rule.parse(value).orElseThrow(() -> unknown(keywords, value));
+      return Rule.parse(OldRuleNames.upgrade(value)).orElseThrow(() -> unknown(keywords, value));
     }
 
     DetailLevel level() {
       var keywords = Stream.of(DetailLevel.values()).map(DetailLevel::keyword).toList();
-      return DetailLevel.parse(value).orElseThrow(() -> unknown(keywords, value));
+      return DetailLevel.parse(OldSettings.upgradeLevel(value.strip())).orElseThrow(() -> unknown(keywords, value));
     }
 
     GossipMode gossip() {

@@ -1,5 +1,7 @@
 package hearsay.ui.model.settings;
 
+import hearsay.ui.model.settings.migration.OldSettings;
+import hearsay.ui.model.settings.migration.ProgressMigration;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
 import hearsay.base.platform.OperatingSystem;
@@ -21,7 +23,7 @@ import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The optional settings file. An unreadable file is reported but never prevents start-up.
-public record SettingsFile(Path path) {
+public record SettingsFile(Path path) implements ProgressMigration.Source {
   private static final Texts TEXTS = Texts.of(SettingsFile.class);
   private static final int MAX_BYTES = 1 << 20;
 
@@ -95,16 +97,17 @@ public record SettingsFile(Path path) {
     }
   }
 
-  /// Returns the progress that an earlier release has left in the file.
-  Optional<ObjectNode> releasedProgress() {
+  @Override
+  public Optional<ObjectNode> releasedProgress() {
     try {
-      return read().flatMap(SettingsJson::progress);
+      return read().flatMap(OldSettings::progress);
     } catch (IOException _) {
       return Optional.empty(); // load() reports this
     }
   }
 
-  void dropReleasedProgress(Predicate<ObjectNode> mayGo) throws IOException {
+  @Override
+  public void dropReleasedProgress(Predicate<ObjectNode> mayGo) throws IOException {
     rewrite(UnaryOperator.identity(), mayGo);
   }
 
@@ -130,7 +133,7 @@ public record SettingsFile(Path path) {
         write(
             change.apply(
                 file.map(it -> SettingsJson.read(it, _ -> {})).orElse(LabSettings.DEFAULT)),
-            file.flatMap(SettingsJson::progress).filter(dropsProgress.negate()));
+            file.flatMap(OldSettings::progress).filter(dropsProgress.negate()));
       }
     }
   }
@@ -159,7 +162,8 @@ public record SettingsFile(Path path) {
     Files.createDirectories(directory);
   }
 
-  Path badFile() {
+  @Override
+  public Path badFile() {
     return path.resolveSibling(path.getFileName() + ".bad");
   }
 

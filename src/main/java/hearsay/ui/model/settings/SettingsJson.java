@@ -1,5 +1,7 @@
 package hearsay.ui.model.settings;
 
+import hearsay.ui.model.settings.migration.OldSettings;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
@@ -44,6 +46,7 @@ final class SettingsJson {
                   .addDeserializer(ClusterSettings.class, new ClusterReader())
                   .addSerializer(Rule.class, new RuleWriter())
                   .addDeserializer(Rule.class, new RuleReader())
+                  .addSerializer(DetailLevel.class, new LevelWriter())
                   .addDeserializer(DetailLevel.class, new LevelReader())
                   .addDeserializer(Boolean.class, new Flag())
                   .addDeserializer(boolean.class, new Flag()))
@@ -76,41 +79,44 @@ final class SettingsJson {
   private static final class RuleWriter extends ValueSerializer<Rule> {
     @Override
     public void serialize(Rule rule, JsonGenerator out, SerializationContext context) {
-      out.writeString(rule.storedName().toUpperCase(Locale.ROOT));
+      out.writeString(rule.keyword().toUpperCase(Locale.ROOT));
     }
   }
 
   private static final class RuleReader extends ValueDeserializer<Rule> {
     @Override
     public Rule deserialize(JsonParser parser, DeserializationContext context) {
-      return Rule.parse(parser.getString().strip())
+      return rule(parser.getString())
           .orElseThrow(() -> DatabindException.from(parser, "not a rule"));
+    }
+  }
+
+  private static final class LevelWriter extends ValueSerializer<DetailLevel> {
+    @Override
+    public void serialize(DetailLevel level, JsonGenerator out, SerializationContext context) {
+      out.writeString(level.keyword().toUpperCase(Locale.ROOT));
     }
   }
 
   private static final class LevelReader extends ValueDeserializer<DetailLevel> {
     @Override
     public DetailLevel deserialize(JsonParser parser, DeserializationContext context) {
-      return DetailLevel.parse(parser.getString())
+      return DetailLevel.parse(OldSettings.upgradeLevel(parser.getString().strip()))
           .orElseThrow(() -> DatabindException.from(parser, "not a level"));
     }
   }
 
   private SettingsJson() {}
 
-  /// Returns a file with the settings, and with any [#progress] that has yet to be migrated.
+  private static Optional<Rule> rule(String name) {
+    return Rule.parse(OldRuleNames.upgrade(name.strip()));
+  }
+
+  /// Returns a file with the settings, and with any progress that has yet to be migrated.
   static byte[] write(LabSettings settings, Optional<ObjectNode> progress) {
     ObjectNode file = MAPPER.valueToTree(settings);
     progress.ifPresent(file.withObject("/activity")::setAll);
     return MAPPER.writeValueAsBytes(file);
-  }
-
-  /// Returns the fields in which an earlier release has kept a student's progress.
-  static Optional<ObjectNode> progress(ObjectNode file) {
-    return file.path("activity") instanceof ObjectNode activity
-        ? Optional.of(activity.deepCopy().retain(ReleasedProgress.FIELDS))
-            .filter(it -> !it.isEmpty())
-        : Optional.empty();
   }
 
   /// Returns `stored` with the changes that lead from `before` to `after`.
@@ -164,14 +170,11 @@ final class SettingsJson {
   /// Converts a file, or throws [IllegalArgumentException] if any value is invalid.
   private static LabSettings convert(ObjectNode file) {
     ObjectNode tree = MAPPER.valueToTree(LabSettings.DEFAULT);
-    overlay(tree.withObject("/looks"), file.deepCopy()); // older files have these at the top level
-    if (file.at("/activity/study/tab").isString()) {
-      tree.withObject("/activity").set("courseTab", file.at("/activity/study/tab"));
-    }
+    overlay(tree, OldSettings.moved(file));
     overlay(tree, file.deepCopy());
     if (!file.path("start").path("cluster").hasNonNull("count")) {
       var cluster = tree.withObject("/start/cluster");
-      Rule.parse(cluster.path("rule").asString(""))
+      rule(cluster.path("rule").asString(""))
           .ifPresent(rule -> cluster.put("count", rule.defaultNodes()));
     }
     tree.withObject("/looks/keys/changed")
@@ -179,7 +182,7 @@ final class SettingsJson {
         .removeIf(JsonNode::isContainer);
     try {
       var settings = MAPPER.treeToValue(tree, LabSettings.class);
-      if (file.path("start").has("stage") || !file.path("panes").has("bottomTab")) {
+      if (!OldSettings.hasTabForStage(file)) {
         return settings;
       }
       var stage = settings.panes().impliedStage(settings.start().level());

@@ -128,8 +128,6 @@ public record WindowPreset(
         begin,
         remembered.looks(),
         panes.withFilters(remembered.panes().filters()),
-        remembered.arePanesKnown(),
-        remembered.areLessonsKnown(),
         remembered.notes(),
         remembered.activity());
   }

@@ -1,7 +1,7 @@
 package hearsay.engine.net.discovery;
 
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
-import hearsay.base.text.LegacyDetails;
 import hearsay.engine.net.discovery.DiscoveryClient.RequestType;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ final class RecordingListener implements DiscoveryClient.Listener {
   @Override
   public synchronized void contacted(RequestType errand, boolean isOk, Detail detail) {
     errands.add(errand);
-    details.add((isOk ? "ok: " : "failed: ") + LegacyDetails.format(detail));
+    details.add((isOk ? "ok: " : "failed: ") + LegacySentences.format(detail));
   }
 
   synchronized List<PeerAddress> peers() {

@@ -1,7 +1,7 @@
 package hearsay.engine.net.transport;
 
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
-import hearsay.base.text.LegacyDetails;
 import hearsay.engine.net.tls.PeerNames;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
@@ -100,7 +100,7 @@ public final class Recorder implements TransportObserver {
 
       @Override
       public void peerUnreachable(PeerAddress peer, Detail reason) {
-        add(new Unreachable(peer, LegacyDetails.format(reason)));
+        add(new Unreachable(peer, LegacySentences.format(reason)));
       }
 
       @Override
@@ -163,13 +163,13 @@ public final class Recorder implements TransportObserver {
 
   @Override
   public void outgoingEnded(long connection, PeerAddress to, Detail reason) {
-    add(new OutgoingEnded(connection, to, LegacyDetails.format(reason)));
+    add(new OutgoingEnded(connection, to, LegacySentences.format(reason)));
   }
 
   @Override
   public void incomingEnded(
       long connection, @Nullable PeerAddress from, long frames, Detail reason) {
-    add(new IncomingEnded(connection, from, frames, LegacyDetails.format(reason)));
+    add(new IncomingEnded(connection, from, frames, LegacySentences.format(reason)));
   }
 
   @Override
@@ -179,7 +179,7 @@ public final class Recorder implements TransportObserver {
 
   @Override
   public void rejected(String remote, String rule, Detail text, long count) {
-    add(new Rejected(remote, rule, LegacyDetails.format(text), count));
+    add(new Rejected(remote, rule, LegacySentences.format(text), count));
   }
 
   @Override

@@ -28,8 +28,6 @@ class SettingsFileTest {
               new GraphViewport(4, 0.25, 0.5)),
           new LabSettings.Looks(true, 1.5, "tr", KeyChoice.DEFAULT.with(KeyCommand.PROJECTOR, "K")),
           new LabSettings.Panes(false, true, 400, 300, 2, Map.of("lost ones", "lost node=n2")),
-          true,
-          true,
           new LabSettings.NotesBounds(-800, 20, 500, 600));
 
   @TempDir private Path directory;

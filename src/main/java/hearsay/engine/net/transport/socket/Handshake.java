@@ -1,5 +1,6 @@
 package hearsay.engine.net.transport.socket;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.net.tls.Identity;
 import hearsay.engine.net.tls.PeerNames;
 import hearsay.engine.net.tls.TlsRejectedException;
@@ -64,18 +65,18 @@ public final class Handshake {
       abort(this::sendAlert);
       throw new TlsRejectedException(TlsRejection.of(e));
     } catch (SocketTimeoutException e) {
-      throw refused("it did not finish its TLS handshake in time");
+      throw refused(Detail.of("tls.timeout"));
     } catch (IOException e) {
       if (!engine.getUseClientMode()) {
         throw e; // a client that disconnects is not a rejection
       }
       throw refused(
-          isAnswered ? "it hung up during the TLS handshake" : "it hung up; does it speak TLS?");
+          isAnswered ? Detail.of("tls.interrupted") : Detail.of("tls.unanswered"));
     }
   }
 
-  private static TlsRejectedException refused(String text) {
-    return new TlsRejectedException(new TlsRejection(Reason.HANDSHAKE, text));
+  private static TlsRejectedException refused(Detail detail) {
+    return new TlsRejectedException(new TlsRejection(Reason.HANDSHAKE, detail));
   }
 
   private void negotiate() throws IOException {
@@ -143,12 +144,12 @@ public final class Handshake {
     var header = new byte[HEADER_BYTES];
     receive(header, 0);
     if (!TlsAlert.isRecord(header, 0, HEADER_BYTES)) {
-      throw new TlsRejectedException(new TlsRejection(Reason.PLAINTEXT, "it does not encrypt"));
+      throw new TlsRejectedException(new TlsRejection(Reason.PLAINTEXT, Detail.of("tls.none")));
     }
     isAnswered = true;
     var length = ((header[3] & 0xff) << 8) | (header[4] & 0xff);
     if (length > MAX_RECORD_BYTES) {
-      throw refused("its records are too long");
+      throw refused(Detail.of("tls.oversized"));
     }
     var record = new byte[HEADER_BYTES + length];
     System.arraycopy(header, 0, record, 0, HEADER_BYTES);

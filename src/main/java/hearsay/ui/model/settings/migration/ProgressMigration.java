@@ -1,5 +1,9 @@
-package hearsay.ui.model.settings;
+package hearsay.ui.model.settings.migration;
 
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Predicate;
+import tools.jackson.databind.node.ObjectNode;
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.WorkStore;
 import java.io.IOException;
@@ -12,8 +16,22 @@ import org.slf4j.LoggerFactory;
 
 /// A store that takes over the progress which an earlier release has left in the settings. The
 /// settings lose it only once the store has it. Until then, each read includes it.
-record ProgressMigration(SettingsFile settings, WorkStore store) implements WorkStore {
+public record ProgressMigration(Source settings, WorkStore store) implements WorkStore {
   private static final Logger LOG = LoggerFactory.getLogger(ProgressMigration.class);
+
+  /// The settings file.
+  public interface Source {
+    Path path();
+
+    /// Returns where a file that is not JSON is set aside. That file may hold progress too.
+    Path badFile();
+
+    /// Returns the progress that an earlier release has left in the file.
+    Optional<ObjectNode> releasedProgress();
+
+    /// Removes the progress from the file, if `mayGo` accepts what the file has at this moment.
+    void dropReleasedProgress(Predicate<ObjectNode> mayGo) throws IOException;
+  }
 
   @Override
   public Contents read() throws IOException {

@@ -1,14 +1,19 @@
-package hearsay.base.text;
+package hearsay.journal.file.migration;
 
+import hearsay.base.text.Detail;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Comparator;
 import java.util.List;
 import java.util.ResourceBundle;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Converts between details and the fixed English sentences in `legacy-details.properties`. These
-/// sentences appear in JSON Lines exports and in recordings of format version 4 or earlier.
+/// Converts the fixed English sentences in `legacy-details.properties` to details.
 public final class LegacyDetails {
+  /// The first recording format version that stores translation keys instead of English sentences.
+  public static final int KEYED_VERSION = 5;
+
   /// Maximum length of a sentence to parse. The limit bounds the cost of regex matching.
   private static final int MAX_CHARS = 1_000;
 
@@ -16,7 +21,7 @@ public final class LegacyDetails {
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)(\\*?)}");
   private static final ResourceBundle TABLE =
-      ResourceBundle.getBundle("hearsay.base.text.legacy-details");
+      ResourceBundle.getBundle("hearsay.journal.file.migration.legacy-details");
 
   /// The sentence templates in the order they are tried, longest first. Templates that start with a
   /// placeholder come last. Otherwise, one of them could wrongly match a sentence of another
@@ -39,6 +44,21 @@ public final class LegacyDetails {
               .replaceAll(it ->
                   Matcher.quoteReplacement(it.group(2).isEmpty() ? "\\E(\\S+)\\Q" : "\\E(.+?)\\Q"));
       return new Template(key, text, Pattern.compile(regex, Pattern.DOTALL));
+    }
+  }
+
+  /// The sentences that one reader has parsed. A Jackson reader has this as an attribute only if its
+  /// file may contain sentences.
+  public static final class Cache {
+    private static final int MAX_CACHED = 4_096;
+
+    private final Map<String, Detail> parsed = new HashMap<>();
+
+    public Detail parse(String sentence) {
+      if (parsed.size() == MAX_CACHED) {
+        parsed.clear();
+      }
+      return parsed.computeIfAbsent(sentence, LegacyDetails::parse);
     }
   }
 
@@ -65,19 +85,5 @@ public final class LegacyDetails {
       }
     }
     return Detail.literal(sentence);
-  }
-
-  /// Returns the detail's legacy sentence if one exists, and otherwise its current English text.
-  public static String format(Detail detail) {
-    if (!(detail instanceof Detail.Keyed(var key, var arguments)) || !TABLE.containsKey(key)) {
-      return detail.toString();
-    }
-    return PLACEHOLDER
-        .matcher(TABLE.getString(key))
-        .replaceAll(it -> {
-          int index = Integer.parseInt(it.group(1));
-          return Matcher.quoteReplacement(
-              index < arguments.size() ? format(arguments.get(index)) : "");
-        });
   }
 }

@@ -1,4 +1,4 @@
-package hearsay.ui.model.settings;
+package hearsay.ui.model.settings.migration;
 
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.grade.BundledVersions;

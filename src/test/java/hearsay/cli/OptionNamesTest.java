@@ -10,20 +10,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class OptionAliasTest {
+class OptionNamesTest {
   @ParameterizedTest
   @CsvSource({
     "--rule versioned, --rule, VERSIONED",
-    "lab --rule Part0, --rule, VERSIONED",
     "tour --out x --rule VERSIONED, --rule, VERSIONED",
     "--bug early-ack, --bug, EARLY_ACK",
-    "simulate --mistake haste, --bug, EARLY_ACK",
     "node --listen 127.0.0.1:0 --bug sums, --bug, SUMS",
     "check-node 127.0.0.1:1 --timeout 2s, --timeout, PT2S",
-    "check-node 127.0.0.1:1 --patience 2s, --timeout, PT2S",
   })
   @Tag("long")
-  void acceptsStandardNamesAndAliases(String line, String option, String expected) {
+  void acceptsTheCurrentNames(String line, String option, String expected) {
     var commands = RootCommand.commandLine().parseArgs(line.split(" ")).asCommandLineList();
     Object value = commands.getLast().getCommandSpec().findOption(option).getValue();
 
@@ -32,24 +29,20 @@ class OptionAliasTest {
 
   @Test
   @Tag("long")
-  void bothSpellingsGiveTheSameResult() {
-    assertThat(output("simulate --minimal --rule versioned --json"))
-        .contains("\"steps\"")
-        .isEqualTo(output("simulate --least --rule part0 --json"));
-  }
-
-  @Test
-  @Tag("long")
   void jsonGivesTheReplayCommandWithTheCurrentNames() {
-    assertThat(output("simulate --seed 1 --nodes 2 --mistake addition --json"))
-        .contains("--bug addition --open\"")
-        .doesNotContain("--mistake");
+    assertThat(output("simulate --seed 1 --nodes 2 --bug addition --json"))
+        .contains("--bug addition --open\"");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--bug", "--mistake"})
-  void anErrorNamesTheOptionAsTyped(String option) {
-    assertThat(output("simulate " + option + "=x")).contains("'" + option + "'", "early-ack");
+  @CsvSource({
+    "simulate --mistake sums, --mistake",
+    "simulate --bug haste, haste",
+    "simulate --rule part0 --schedules 1, part0",
+    "simulate --least --bug sums, --least"
+  })
+  void aRetiredNameIsAnError(String line, String name) {
+    assertThat(output(line)).startsWith("hearsay simulate: ").contains("'" + name + "'");
   }
 
   private static String output(String line) {
