@@ -1,6 +1,5 @@
 package hearsay.story;
 
-import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
@@ -8,6 +7,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Command;

@@ -6,12 +6,12 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import java.io.IOException;

@@ -252,8 +252,7 @@ class CustomClusterTest {
   @ParameterizedTest
   @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
   void noTextNamesACustomRule(Rule rule) {
-    assertThat(List.of(rule.keyword(), rule.name()))
-        .allMatch(name -> Rule.parse(name).isEmpty());
+    assertThat(List.of(rule.keyword(), rule.name())).allMatch(name -> Rule.parse(name).isEmpty());
   }
 
   private Cluster start(CustomRule rule, int nodes) throws IOException {

@@ -60,8 +60,7 @@ class ConformanceTest {
     start("127.0.0.1:0", Rule.PN, null);
 
     var check =
-        children.start(
-            "check", List.of("check-node", node.address(), "--case", "random-bytes"));
+        children.start("check", List.of("check-node", node.address(), "--case", "random-bytes"));
 
     check.awaitLine(line -> line.startsWith("✓ hostile: " + CaseTitles.of("random-bytes")));
     check.awaitLine(line -> line.contains("──▶ not a single valid frame: "));

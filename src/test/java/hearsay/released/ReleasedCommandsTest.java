@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,7 +78,13 @@ class ReleasedCommandsTest {
 
       assertThat(command.getCommandSpec().optionsMap().keySet())
           .as(released.getKey())
-          .containsAll(released.getValue().valueStream().map(JsonNode::asString).filter(option -> !changelog.contains("\n| `" + option + "` |")).toList());
+          .containsAll(
+              released
+                  .getValue()
+                  .valueStream()
+                  .map(JsonNode::asString)
+                  .filter(option -> !changelog.contains("\n| `" + option + "` |"))
+                  .toList());
     }
   }
 

@@ -9,15 +9,12 @@ import hearsay.engine.node.NodeSettings;
 import hearsay.engine.server.StandaloneNode;
 import hearsay.engine.server.StandaloneSettings;
 import java.io.IOException;
-import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Properties;
 import java.util.Set;
 import java.util.zip.ZipInputStream;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,7 +42,8 @@ class ReleasedNodeTest {
 
     try (var node = start(name.startsWith("pn") ? Rule.PN : Rule.VERSIONED)) {
       assertThat(JsonMapper.shared().readTree(get(node, "/counter")))
-.isEqualTo(JsonMapper.shared().readTree(expected.toString().replace("part0", "versioned")));
+          .isEqualTo(
+              JsonMapper.shared().readTree(expected.toString().replace("part0", "versioned")));
       var metrics = get(node, "/metrics");
       var changelog = Samples.changelog();
       assertThat(Files.readAllLines(archive.resolveSibling("metrics.txt")))

@@ -3,13 +3,13 @@ package hearsay.released;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.migration.LegacySentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package hearsay.cli.option;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.teach.practice.Difficulty;
 import hearsay.ui.model.rule.RuleFiles;

@@ -39,18 +39,12 @@ public enum Rule {
       new RuleSpec("custom-counter", RuleFamily.CUSTOM_COUNTER, DataType.CUSTOM_COUNTER)
           .with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
   /// A cart whose functions the user wrote.
-  CUSTOM_CART(
-      cart("custom-cart", 3)
-          .with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
+  CUSTOM_CART(cart("custom-cart", 3).with(CUSTOM, TIMESTAMPS, DEPENDS_ON_ARRIVAL)),
   /// The operation-based counter, with one constant for each [DeliveryOrder]. Its state is a
   /// [PnCounter] of the operations that the node has applied, but nodes never merge states.
-  OPERATIONS_ARRIVAL(
-      operations("operations-arrival", DeliveryOrder.ARRIVAL)
-          .with(NO_ANTI_ENTROPY)),
-  OPERATIONS_FIFO(
-      operations("operations-fifo", DeliveryOrder.FIFO)),
-  OPERATIONS_CAUSAL(
-      operations("operations", DeliveryOrder.CAUSAL));
+  OPERATIONS_ARRIVAL(operations("operations-arrival", DeliveryOrder.ARRIVAL).with(NO_ANTI_ENTROPY)),
+  OPERATIONS_FIFO(operations("operations-fifo", DeliveryOrder.FIFO)),
+  OPERATIONS_CAUSAL(operations("operations", DeliveryOrder.CAUSAL));
 
   /// The rules that an option, a lesson, a preset or a setting can name.
   public static final List<Rule> BUILT_IN =
@@ -79,9 +73,7 @@ public enum Rule {
 
   /// Parses the [#keyword] of a built-in rule, ignoring case.
   public static Optional<Rule> parse(String text) {
-    return BUILT_IN.stream()
-        .filter(rule -> rule.keyword().equalsIgnoreCase(text))
-        .findFirst();
+    return BUILT_IN.stream().filter(rule -> rule.keyword().equalsIgnoreCase(text)).findFirst();
   }
 
   /// Lists the keywords of rules for a message, as in `lww, siblings`.

@@ -1,10 +1,10 @@
 package hearsay.journal.file;
 
-import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;

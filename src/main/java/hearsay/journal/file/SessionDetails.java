@@ -3,22 +3,13 @@ package hearsay.journal.file;
 import hearsay.base.text.Detail;
 import hearsay.journal.file.migration.LegacyDetails;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Map;
-import org.pcollections.HashTreePMap;
-import org.pcollections.PMap;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
-import tools.jackson.databind.BeanDescription;
-import tools.jackson.databind.BeanProperty;
-import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.deser.ValueDeserializerModifier;
-import tools.jackson.databind.type.MapType;
 
 /// The JSON form of a [Detail]. Literal text is stored as a string. Any other detail is stored as
 /// an array of its translation key and arguments, such as `["version.old","3","4"]`.

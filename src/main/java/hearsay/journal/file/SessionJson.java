@@ -1,6 +1,5 @@
 package hearsay.journal.file;
 
-import hearsay.journal.file.migration.LegacySnapshots;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -8,8 +7,8 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.file.migration.LegacySnapshots;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import java.util.Set;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
@@ -51,7 +50,10 @@ public final class SessionJson {
           .addMixIn(Step.class, TypeTagged.class)
           .withConfigOverride(
               ClusterSnapshot.class,
-              type -> type.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties(LegacySnapshots.RETIRED_FIELDS)))
+              type ->
+                  type.setIgnorals(
+                      JsonIgnoreProperties.Value.forIgnoredProperties(
+                          LegacySnapshots.RETIRED_FIELDS)))
           .changeDefaultPropertyInclusion(
               parts -> parts.withValueInclusion(JsonInclude.Include.NON_NULL))
           .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)

@@ -1,10 +1,10 @@
 package hearsay.journal.file;
 
-import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.JournalEntry;
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,5 @@
 package hearsay.journal.file;
 
-import hearsay.journal.file.migration.LegacySnapshots;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
@@ -17,6 +16,7 @@ import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.file.migration.LegacySnapshots;
 import hearsay.journal.snapshot.Reachability;
 import java.math.BigInteger;
 import java.util.Comparator;

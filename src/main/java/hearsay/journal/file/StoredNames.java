@@ -357,8 +357,10 @@ public final class StoredNames {
 
   // Enums
   static {
-    members(Rule.class, "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART "
- + "OPERATIONS_ARRIVAL OPERATIONS_FIFO OPERATIONS_CAUSAL");
+    members(
+        Rule.class,
+        "PN PART0 LWW SIBLINGS OR_SET CUSTOM_COUNTER CUSTOM_CART "
+            + "OPERATIONS_ARRIVAL OPERATIONS_FIFO OPERATIONS_CAUSAL");
     members(InjectedBug.class, "NONE ADDITION SUMS CLOCK SILENCE HASTE AMNESIA");
     members(
         MessageKind.class,

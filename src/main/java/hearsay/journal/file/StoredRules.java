@@ -10,12 +10,10 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.protocol.CartCodec;
 import hearsay.engine.protocol.Message;
-import hearsay.journal.Journal;
 import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationSet;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +24,6 @@ final class StoredRules {
 
   /// The maximum number of siblings or dots in one cart.
   static final int MAX_BASIS_ROWS = 4_096;
-
 
   private StoredRules() {}
 

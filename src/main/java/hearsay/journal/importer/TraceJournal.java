@@ -1,7 +1,6 @@
 package hearsay.journal.importer;
 
 import hearsay.base.text.Detail;
-import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
@@ -18,6 +17,7 @@ import hearsay.journal.event.StoredText;
 import hearsay.journal.event.TraceNote;
 import hearsay.journal.file.MemoryBudget;
 import hearsay.journal.file.StateTable;
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.HashMap;

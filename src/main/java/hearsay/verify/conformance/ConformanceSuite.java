@@ -82,7 +82,8 @@ public final class ConformanceSuite {
     var wanted =
         cases(target.rule()).stream()
             .filter(each ->
-                Stream.of(each.topic().title(), each.id(), CaseTitles.of(each.id())).anyMatch(isWanted))
+                Stream.of(each.topic().title(), each.id(), CaseTitles.of(each.id()))
+                    .anyMatch(isWanted))
             .toList();
     return new ConformanceSuite(target, ownAddress(target)).run(wanted);
   }

@@ -2,9 +2,9 @@ package hearsay.base.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.event.Topology;
 import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.file.migration.LegacySentences;
-import hearsay.journal.event.Topology;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,8 @@ class DetailTest {
   void everyTextIsUsedByTheSourceOrByOldRecordings() throws IOException {
     var unused = new HashSet<>(ResourceBundle.getBundle("hearsay.base.text.details").keySet());
     unused.removeAll(findInSource("\"([\\w.]+)\""));
-    unused.removeAll(ResourceBundle.getBundle("hearsay.journal.file.migration.legacy-details").keySet());
+    unused.removeAll(
+        ResourceBundle.getBundle("hearsay.journal.file.migration.legacy-details").keySet());
     unused.remove("topology.trace");
     unused.remove("rule.equality"); // in recordings of version 8
     for (var topology : Topology.values()) {

@@ -46,13 +46,7 @@ class CheckNodeCommandTest {
   void failsANodeThatNeverAnswers() throws IOException {
     try (var listener = listener()) {
       int code =
-          run(
-              "check-node",
-              address(listener),
-              "--case",
-              "applies-update",
-              "--timeout",
-              "200ms");
+          run("check-node", address(listener), "--case", "applies-update", "--timeout", "200ms");
 
       assertThat(code).isEqualTo(1);
       assertThat(out.toString())

@@ -122,7 +122,8 @@ class SimulateCommandTest {
 
     var real = Json.parse(out.toString().getBytes(UTF_8)).path("real");
     assertThat(real.path("sameFinalState").isBoolean()).isTrue();
-    assertThat(real.path("sameFinalState").asBoolean()).isEqualTo(real.path("differences").isEmpty());
+    assertThat(real.path("sameFinalState").asBoolean())
+        .isEqualTo(real.path("differences").isEmpty());
   }
 
   @Test

@@ -37,10 +37,7 @@ class RuleTest {
   }
 
   private static List<String> row(Rule rule) {
-    return List.of(
-        rule.keyword(),
-        rule.notation(),
-        Integer.toString(rule.wireCode()));
+    return List.of(rule.keyword(), rule.notation(), Integer.toString(rule.wireCode()));
   }
 
   @Test

@@ -57,8 +57,8 @@ class CustomRuleExportTest {
     var state = events.getLast().path("after");
 
     assertThat(events.getFirst().path("ruleName").asString()).isEqualTo(CustomJournal.NAME);
-    assertThat(events.get(events.size() - 2).path("reason"))
-.isEqualTo(SessionJson.MAPPER.valueToTree(CustomJournal.FAULT));
+    assertThat(events.get(events.size() - 2).path("reason").asString())
+        .isEqualTo(CustomJournal.FAULT.text());
     assertThat(state.path("text").asString()).isEqualTo("state 9" + CustomJournal.HOSTILE);
     assertThat(state.path("history").path("value").asInt()).isEqualTo(9);
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.protocol.Message;
 import hearsay.journal.CustomJournal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;

@@ -3,8 +3,8 @@ package hearsay.journal.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.base.text.Detail;
+import hearsay.journal.file.migration.LegacyDetails;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +38,7 @@ class SessionDetailsTest {
 
   @Test
   void exportsHaveKeys() {
-    assertThat(SessionJson.MAPPER.writeValueAsString(Detail.of("lost")))
-        .isEqualTo("[\"lost\"]");
+    assertThat(SessionJson.MAPPER.writeValueAsString(Detail.of("lost"))).isEqualTo("[\"lost\"]");
   }
 
   @ParameterizedTest

@@ -21,8 +21,7 @@ class StoredDiscoveryTest {
     "crash discovery, true",
     "crash discovery; join, true"
   })
-  void nodesThatAwaitTheirPeersAreReadBack(String steps, boolean isCompacted)
-      throws Exception {
+  void nodesThatAwaitTheirPeersAreReadBack(String steps, boolean isCompacted) throws Exception {
     var whole = Stories.record(Rule.PN, "nodes 2; " + steps).journal();
     var journal = isCompacted ? Journal.recorded(whole.latest(), List.of()) : whole;
 

@@ -26,8 +26,7 @@ class StoredErasureTest {
     "crash n2; erase n2, false",
     "crash n2; erase n2, true"
   })
-  void recoverableNodesAreReadBack(String steps, boolean isCompacted)
-      throws Exception {
+  void recoverableNodesAreReadBack(String steps, boolean isCompacted) throws Exception {
     var whole = Stories.record(Rule.PN, "nodes 2; " + steps).journal();
     var journal = isCompacted ? Journal.recorded(whole.latest(), List.of()) : whole;
 

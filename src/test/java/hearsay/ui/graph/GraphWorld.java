@@ -1,6 +1,5 @@
 package hearsay.ui.graph;
 
-import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -17,6 +16,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.CardLayout;

@@ -181,11 +181,7 @@ class SavedSettingsTest {
   private static LabSettings activity(List<String> files, List<String> hints) {
     var base = LabSettings.DEFAULT;
     return new LabSettings(
-        base.start(),
-        base.looks(),
-        base.panes(),
-        null,
-        new LabSettings.Activity(files, hints, ""));
+        base.start(), base.looks(), base.panes(), null, new LabSettings.Activity(files, hints, ""));
   }
 
   private StartedLab open(LabOptions options) throws IOException {

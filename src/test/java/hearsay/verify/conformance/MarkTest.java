@@ -52,8 +52,7 @@ class MarkTest {
     assertThat(json.at("/topics/framing/skipped").asInt()).isOne();
     assertThat(List.of("id", "status", "message"))
         .map(field -> json.at("/cases/0/" + field).asString())
-        .containsExactly(
-            "applies-update", "skipped", "why");
+        .containsExactly("applies-update", "skipped", "why");
   }
 
   @Test

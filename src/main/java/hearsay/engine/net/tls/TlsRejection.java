@@ -61,11 +61,14 @@ public record TlsRejection(Reason reason, Detail detail) {
       var alert = message.substring(alertAt + ALERT.length()).replace('_', ' ');
       return alert.equals("unexpected message")
           ? new TlsRejection(Reason.PLAINTEXT, Detail.of("tls.none"))
-          : new TlsRejection(Reason.BY_PEER, Detail.literal("the peer rejected this node: " + alert));
+          : new TlsRejection(
+              Reason.BY_PEER, Detail.literal("the peer rejected this node: " + alert));
     }
     return message.contains("Empty client certificate")
-        ? new TlsRejection(Reason.NO_CERTIFICATE, Detail.literal("the peer did not present a certificate"))
+        ? new TlsRejection(
+            Reason.NO_CERTIFICATE, Detail.literal("the peer did not present a certificate"))
         : new TlsRejection(
-            Reason.HANDSHAKE, Detail.literal("TLS 1.3 handshake failed: " + Printable.shortened(message)));
+            Reason.HANDSHAKE,
+            Detail.literal("TLS 1.3 handshake failed: " + Printable.shortened(message)));
   }
 }

@@ -1,10 +1,10 @@
 package hearsay.journal.file.migration;
 
 import hearsay.base.text.Detail;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.ResourceBundle;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -47,8 +47,8 @@ public final class LegacyDetails {
     }
   }
 
-  /// The sentences that one reader has parsed. A Jackson reader has this as an attribute only if its
-  /// file may contain sentences.
+  /// The sentences that one reader has parsed. A Jackson reader has this as an attribute only if
+  /// its file may contain sentences.
   public static final class Cache {
     private static final int MAX_CACHED = 4_096;
 

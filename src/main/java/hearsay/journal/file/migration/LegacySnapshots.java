@@ -1,24 +1,19 @@
 package hearsay.journal.file.migration;
 
 import hearsay.base.text.Detail;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
-import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.type.MapType;
-import java.util.Set;
 
 /// Reads the old forms of a base snapshot. Versions 1 to 4 count a link's lost messages in an
 /// object whose keys are English sentences.
@@ -28,14 +23,14 @@ public final class LegacySnapshots extends ValueDeserializerModifier {
 
   private static final long serialVersionUID = 1;
 
-    @Override
-    public ValueDeserializer<?> modifyMapDeserializer(
-        DeserializationConfig config,
-        MapType type,
-        BeanDescription.Supplier description,
-        ValueDeserializer<?> pairs) {
-      return type.getKeyType().hasRawClass(Detail.class) ? new LossReader(pairs) : pairs;
-    }
+  @Override
+  public ValueDeserializer<?> modifyMapDeserializer(
+      DeserializationConfig config,
+      MapType type,
+      BeanDescription.Supplier description,
+      ValueDeserializer<?> pairs) {
+    return type.getKeyType().hasRawClass(Detail.class) ? new LossReader(pairs) : pairs;
+  }
 
   private static final class LossReader extends ValueDeserializer<Object> {
     private final ValueDeserializer<?> pairs;
@@ -64,5 +59,4 @@ public final class LegacySnapshots extends ValueDeserializerModifier {
       return HashTreePMap.from(losses);
     }
   }
-
 }

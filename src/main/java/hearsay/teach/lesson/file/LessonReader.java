@@ -1,10 +1,10 @@
 package hearsay.teach.lesson.file;
 
-import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.Quantities;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Topology;
 import hearsay.story.NameList;

@@ -1,8 +1,7 @@
 package hearsay.ui.model.settings;
 
-import java.util.stream.Stream;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The amount of detail that the window shows.
 public enum DetailLevel {

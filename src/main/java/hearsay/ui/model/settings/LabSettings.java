@@ -13,11 +13,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param notes the bounds of the teacher notes window; null if it was never opened
 public record LabSettings(
-    Start start,
-    Looks looks,
-    Panes panes,
-    @Nullable NotesBounds notes,
-    Activity activity) {
+    Start start, Looks looks, Panes panes, @Nullable NotesBounds notes, Activity activity) {
   public static final double MIN_SCALE = 0.5;
   public static final double MAX_SCALE = 3;
   public static final double MIN_WIDTH = 800;
@@ -173,11 +169,7 @@ public record LabSettings(
   }
 
   /// Creates settings without any [Activity].
-  public LabSettings(
-      Start start,
-      Looks looks,
-      Panes panes,
-      @Nullable NotesBounds notes) {
+  public LabSettings(Start start, Looks looks, Panes panes, @Nullable NotesBounds notes) {
     this(start, looks, panes, notes, Activity.NONE);
   }
 

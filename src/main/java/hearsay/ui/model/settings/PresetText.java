@@ -1,7 +1,5 @@
 package hearsay.ui.model.settings;
 
-import hearsay.ui.model.settings.migration.OldSettings;
-import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.NearestWord;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
@@ -9,6 +7,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Consistency;
@@ -17,6 +16,7 @@ import hearsay.story.syntax.SyntaxException;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.settings.LabSettings.Panes;
 import hearsay.ui.model.settings.LabSettings.Start;
+import hearsay.ui.model.settings.migration.OldSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -91,7 +91,8 @@ record PresetText(Map<String, Line> entries) {
 
     DetailLevel level() {
       var keywords = Stream.of(DetailLevel.values()).map(DetailLevel::keyword).toList();
-      return DetailLevel.parse(OldSettings.upgradeLevel(value.strip())).orElseThrow(() -> unknown(keywords, value));
+      return DetailLevel.parse(OldSettings.upgradeLevel(value.strip()))
+          .orElseThrow(() -> unknown(keywords, value));
     }
 
     GossipMode gossip() {

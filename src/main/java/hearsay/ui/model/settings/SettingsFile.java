@@ -1,11 +1,11 @@
 package hearsay.ui.model.settings;
 
-import hearsay.ui.model.settings.migration.OldSettings;
-import hearsay.ui.model.settings.migration.ProgressMigration;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
+import hearsay.ui.model.settings.migration.OldSettings;
+import hearsay.ui.model.settings.migration.ProgressMigration;
 import hearsay.ui.model.work.WorkFolder;
 import hearsay.ui.model.work.WorkStore;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package hearsay.ui.model.settings;
 
-import hearsay.ui.model.settings.migration.OldSettings;
-import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.base.text.Printable;
 import hearsay.base.text.Quantities;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.migration.OldRuleNames;
+import hearsay.ui.model.settings.migration.OldSettings;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;

@@ -1,9 +1,9 @@
 package hearsay.engine.net.discovery;
 
-import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
 import hearsay.engine.net.discovery.DiscoveryClient.RequestType;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.file.migration.LegacySentences;
 import java.util.ArrayList;
 import java.util.List;
 

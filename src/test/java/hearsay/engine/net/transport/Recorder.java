@@ -1,11 +1,11 @@
 package hearsay.engine.net.transport;
 
-import hearsay.journal.file.migration.LegacySentences;
 import hearsay.base.text.Detail;
 import hearsay.engine.net.tls.PeerNames;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
+import hearsay.journal.file.migration.LegacySentences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

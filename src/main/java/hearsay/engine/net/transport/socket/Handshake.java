@@ -70,8 +70,7 @@ public final class Handshake {
       if (!engine.getUseClientMode()) {
         throw e; // a client that disconnects is not a rejection
       }
-      throw refused(
-          isAnswered ? Detail.of("tls.interrupted") : Detail.of("tls.unanswered"));
+      throw refused(isAnswered ? Detail.of("tls.interrupted") : Detail.of("tls.unanswered"));
     }
   }
 

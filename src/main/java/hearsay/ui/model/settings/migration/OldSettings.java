@@ -8,8 +8,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class OldSettings {
   private OldSettings() {}
 
-  /// Returns the keyword that replaces an old name of a detail level, in any case. Any other text is
-  /// returned unchanged.
+  /// Returns the keyword that replaces an old name of a detail level, in any case. Any other text
+  /// is returned unchanged.
   public static String upgradeLevel(String name) {
     return switch (name.toLowerCase(Locale.ROOT)) {
       case "lecture" -> "simple";

@@ -1,18 +1,18 @@
 package hearsay.ui.model.settings.migration;
 
-import java.nio.file.Path;
-import java.util.Optional;
-import java.util.function.Predicate;
-import tools.jackson.databind.node.ObjectNode;
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.WorkStore;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A store that takes over the progress which an earlier release has left in the settings. The
 /// settings lose it only once the store has it. Until then, each read includes it.

@@ -3,6 +3,7 @@ package hearsay.engine.net.transport.socket;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.base.text.Detail;
 import hearsay.engine.net.tls.Identity;
 import hearsay.engine.net.tls.TestAuthority;
 import hearsay.engine.net.tls.TlsRejectedException;
@@ -177,7 +178,7 @@ class TlsTransportTest extends TransportContract {
     try (var channel = SocketChannel.open(new InetSocketAddress("127.0.0.1", node.port()))) {
       assertThatThrownBy(() -> Handshake.dial(channel, member, "lab8", node.port()))
           .isInstanceOf(TlsRejectedException.class)
-          .hasMessage("its certificate stands for lab7, not for lab8");
+          .hasMessage(Detail.of("certificate.other", "lab7", "lab8").toString());
     }
     eventually(() ->
         assertThat(recorder.all(Rejected.class))
