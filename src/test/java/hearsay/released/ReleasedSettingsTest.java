@@ -60,7 +60,7 @@ class ReleasedSettingsTest {
     file.update(LabSettings.DEFAULT, file.load().settings());
 
     assertThat(entries).isNotEmpty();
-    Samples.assertContains(Samples.json(file.path()), inCurrentWords(stored));
+    Samples.assertContains(inCurrentWords(file.path()), inCurrentWords(stored));
 
     Files.delete(file.workFolder());
     var settings = file.load();

@@ -37,7 +37,10 @@ final class SessionDetails {
       var arguments = new ArrayList<Detail>();
       while (in.nextToken() != JsonToken.END_ARRAY) {
         MemoryBudget.of(context).charge(ARGUMENT_BYTES);
-        arguments.add(deserialize(in, context));
+        arguments.add(
+            in.hasToken(JsonToken.START_ARRAY)
+                ? deserialize(in, context)
+                : Detail.literal(string(in, context)));
       }
       return StateTable.of(context).intern(new Detail.Keyed(key, arguments));
     }

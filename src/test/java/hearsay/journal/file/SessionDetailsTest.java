@@ -29,6 +29,12 @@ class SessionDetailsTest {
   }
 
   @Test
+  void anArgumentIsNeverTakenForAnOldSentence() {
+    assertThat(legacy.<Detail>readValue("[\"card.heard\",\"closed\"]"))
+        .isEqualTo(Detail.of("card.heard", "closed"));
+  }
+
+  @Test
   void lossCountsAreReadInBothForms() {
     var type = new TypeReference<PMap<Detail, Long>>() {};
     var expected = Map.of(Detail.of("cut"), 2L);
