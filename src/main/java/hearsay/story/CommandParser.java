@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Command;
@@ -430,11 +431,12 @@ public final class CommandParser {
     while (line.takeIf("-")) { // a hyphen is a token of its own
       name.append('-').append(line.take().text());
     }
-    if (!Rule.NAMES.contains(name.toString())) {
+    var keyword = OldRuleNames.upgrade(name.toString());
+    if (!Rule.NAMES.contains(keyword)) {
       throw TokenStream.unknown(
           new Token(first.kind(), name.toString(), first.column()), Rule.NAMES);
     }
-    var rule = Rule.parse(name.toString()).orElseThrow();
+    var rule = Rule.parse(keyword).orElseThrow();
     if (rule.deliveryOrder().isEmpty() || line.peek().kind() != Token.Kind.WORD) {
       return rule;
     }

@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import hearsay.base.text.Detail;
-import hearsay.base.text.LegacyDetails;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.file.migration.LegacySentences;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import java.io.IOException;
@@ -83,7 +83,7 @@ class ClusterDiscoveryTest {
 
       awaitRegistered(2);
       assertThat(url().getPort()).isNotEqualTo(port);
-      assertThat(LegacyDetails.format(discovery().note()))
+      assertThat(LegacySentences.format(discovery().note()))
           .isEqualTo(
               "127.0.0.1:%d is taken; listening on 127.0.0.1:%d".formatted(port, url().getPort()));
     }

@@ -29,15 +29,12 @@ import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.steps.StepLog;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -396,8 +393,5 @@ class ManualDeliveryTest {
         .containsExactly("m1", "m1");
     assertThat(StepLog.of(read)).hasSize(4).isEqualTo(StepLog.of(journal));
     assertThat(lines).contains("\"name\":\"m2\"", "\"type\":\"Drop\"");
-    try (var in = new GZIPInputStream(Files.newInputStream(file))) {
-      assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).contains("\"version\":9");
-    }
   }
 }

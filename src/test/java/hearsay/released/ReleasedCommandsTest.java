@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -64,9 +63,13 @@ class ReleasedCommandsTest {
 
   @ParameterizedTest
   @MethodSource("optionLists")
-  void everyCommandKeepsItsOptions(Path file) throws IOException {
+  void everyOptionIsKeptOrListedInTheChangelog(Path file) throws IOException {
+    var changelog = Samples.changelog();
     var root = RootCommand.commandLine();
     for (var released : Samples.json(file).properties()) {
+      if (changelog.contains("| `hearsay " + released.getKey() + "` |")) {
+        continue;
+      }
       var command = root;
       for (var word : released.getKey().split(" ", -1)) {
         command = word.isEmpty() ? command : command.getSubcommands().get(word);
@@ -75,7 +78,13 @@ class ReleasedCommandsTest {
 
       assertThat(command.getCommandSpec().optionsMap().keySet())
           .as(released.getKey())
-          .containsAll(released.getValue().valueStream().map(JsonNode::asString).toList());
+          .containsAll(
+              released
+                  .getValue()
+                  .valueStream()
+                  .map(JsonNode::asString)
+                  .filter(option -> !changelog.contains("\n| `" + option + "` |"))
+                  .toList());
     }
   }
 
@@ -180,12 +189,6 @@ class ReleasedCommandsTest {
     assertThat(run("rule", "check", "--command", java, program.toString()))
         .as("%s", output)
         .isZero();
-  }
-
-  @Test
-  void benchNamesTheMavenCommand() {
-    assertThat(run("bench", "--quick", "--only", "burst")).isEqualTo(2);
-    assertThat(output.toString()).contains("mvn -Pbench verify");
   }
 
   private void assertPrints(JsonNode released, String... args) throws IOException {

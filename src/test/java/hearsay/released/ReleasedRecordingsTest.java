@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Language;
-import hearsay.base.text.LegacyDetails;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.migration.LegacySentences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -137,7 +137,7 @@ class ReleasedRecordingsTest {
     var event = (ObjectNode) line.get("event");
     for (var field : List.of("reason", "detail", "dropped", "note", "text")) {
       if (event.path(field).isArray()) {
-        event.put(field, LegacyDetails.format(detail(event.get(field))));
+        event.put(field, LegacySentences.format(detail(event.get(field))));
       }
     }
     return event;

@@ -3,7 +3,6 @@ package hearsay.cli.option;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.teach.practice.Difficulty;
 import hearsay.ui.model.rule.RuleFiles;
@@ -42,8 +41,7 @@ public final class EnumConverters {
         .registerConverter(DeliveryOrder.class, EnumConverters::toOrder)
         .registerConverter(DetailLevel.class, EnumConverters::toLevel)
         .registerConverter(Difficulty.class, EnumConverters::toDifficulty)
-        .registerConverter(GossipStyle.class, EnumConverters::toStyle)
-        .registerConverter(InjectedBug.class, EnumConverters::toBug);
+        .registerConverter(GossipStyle.class, EnumConverters::toStyle);
   }
 
   private static void registerConstants(CommandLine command) {
@@ -81,8 +79,7 @@ public final class EnumConverters {
   }
 
   private static DetailLevel toLevel(String text) {
-    return DetailLevel.parse(text)
-        .orElseGet(() -> find(text, List.of(DetailLevel.values()), DetailLevel::keyword));
+    return find(text, List.of(DetailLevel.values()), DetailLevel::keyword);
   }
 
   private static Rule toRule(String text) {
@@ -90,12 +87,6 @@ public final class EnumConverters {
       throw new TypeConversionException(CommandTexts.get("rule.file", text));
     }
     return Rule.parse(text).orElseGet(() -> find(text, Rule.LISTED, Rule::keyword));
-  }
-
-  private static InjectedBug toBug(String text) {
-    return text.equalsIgnoreCase("haste")
-        ? InjectedBug.EARLY_ACK
-        : find(text, List.of(InjectedBug.values()), InjectedBug::keyword);
   }
 
   /// Returns the choice with this keyword, or throws an error that lists the keywords.

@@ -7,8 +7,8 @@ import hearsay.engine.crdt.Basis;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.file.migration.LegacySnapshots;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import java.util.Set;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.json.JsonFactory;
@@ -28,9 +28,6 @@ public final class SessionJson {
 
   private static final int MAX_NUMBER_LENGTH = 400;
   private static final int MAX_NAME_LENGTH = 2_000;
-
-  /// Snapshot fields that earlier releases wrote. Readers ignore them.
-  private static final Set<String> RETIRED = Set.of("judgement", "reunion");
 
   /// The shared mapper. It escapes non-ASCII characters because text received from peers can
   /// contain unpaired surrogates, which UTF-8 cannot encode.
@@ -53,7 +50,10 @@ public final class SessionJson {
           .addMixIn(Step.class, TypeTagged.class)
           .withConfigOverride(
               ClusterSnapshot.class,
-              type -> type.setIgnorals(JsonIgnoreProperties.Value.forIgnoredProperties(RETIRED)))
+              type ->
+                  type.setIgnorals(
+                      JsonIgnoreProperties.Value.forIgnoredProperties(
+                          LegacySnapshots.RETIRED_FIELDS)))
           .changeDefaultPropertyInclusion(
               parts -> parts.withValueInclusion(JsonInclude.Include.NON_NULL))
           .enable(MapperFeature.INFER_RECORD_GETTERS_FROM_COMPONENTS_ONLY)

@@ -7,9 +7,7 @@ import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
-import hearsay.engine.protocol.Message;
 import hearsay.journal.CartJournal;
-import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import java.io.IOException;
 import java.util.List;
@@ -46,21 +44,6 @@ class CartRecordingTest {
     for (var journal : List.of(whole, shortened)) {
       var read = SessionFixtures.read(SessionFixtures.packed(SessionFixtures.of(journal)));
       SessionFixtures.assertSame(read.journal(), journal, journal == whole ? 1 : 501);
-    }
-  }
-
-  @Test
-  void onlyARecordingThatMentionsACartHasVersionSeven() throws IOException {
-    var carts = run(Rule.LWW);
-    var counters = Story.of(Rule.PN, "n1", "n2").click("n1", 1);
-
-    assertThat(SessionFixtures.lines(SessionFixtures.of(counters.spread(1))).getFirst())
-        .contains("\"version\":6");
-    counters.send("n1", "n2", new Message.CartPush(carts.state("n1")));
-    carts.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));
-    for (var journal : List.of(carts.journal(), counters.spread(1))) {
-      assertThat(SessionFixtures.lines(SessionFixtures.of(journal)).getFirst())
-          .contains("\"version\":7");
     }
   }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Detail;
+import hearsay.journal.file.migration.LegacyDetails;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,12 +20,18 @@ class SessionDetailsTest {
           .withAttribute(StateTable.class, new StateTable())
           .withAttribute(MemoryBudget.class, new MemoryBudget(1 << 20));
   private final ObjectReader legacy =
-      json.withAttribute(SessionDetails.Legacy.class, new SessionDetails.Legacy());
+      json.withAttribute(LegacyDetails.Cache.class, new LegacyDetails.Cache());
 
   @Test
   void onlyOldRecordingsHaveTheirSentencesMapped() {
     assertThat(legacy.<Detail>readValue("\"link cut\"")).isEqualTo(Detail.of("cut"));
     assertThat(json.<Detail>readValue("\"link cut\"")).isEqualTo(Detail.literal("link cut"));
+  }
+
+  @Test
+  void anArgumentIsNeverTakenForAnOldSentence() {
+    assertThat(legacy.<Detail>readValue("[\"card.heard\",\"closed\"]"))
+        .isEqualTo(Detail.of("card.heard", "closed"));
   }
 
   @Test
@@ -36,9 +43,8 @@ class SessionDetailsTest {
   }
 
   @Test
-  void exportsKeepTheReleasedSentence() {
-    assertThat(SessionJson.MAPPER.writeValueAsString(Detail.of("lost")))
-        .isEqualTo("\"lost on the way\"");
+  void exportsHaveKeys() {
+    assertThat(SessionJson.MAPPER.writeValueAsString(Detail.of("lost"))).isEqualTo("[\"lost\"]");
   }
 
   @ParameterizedTest

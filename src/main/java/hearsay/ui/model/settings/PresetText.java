@@ -7,6 +7,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.crdt.migration.OldRuleNames;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Consistency;
@@ -15,6 +16,7 @@ import hearsay.story.syntax.SyntaxException;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.settings.LabSettings.Panes;
 import hearsay.ui.model.settings.LabSettings.Start;
+import hearsay.ui.model.settings.migration.OldSettings;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -84,12 +86,13 @@ record PresetText(Map<String, Line> entries) {
 
     Rule rule() {
       var keywords = Rule.BUILT_IN.stream().map(Rule::keyword).toList();
-      return Rule.parse(value).orElseThrow(() -> unknown(keywords, value));
+      return Rule.parse(OldRuleNames.upgrade(value)).orElseThrow(() -> unknown(keywords, value));
     }
 
     DetailLevel level() {
       var keywords = Stream.of(DetailLevel.values()).map(DetailLevel::keyword).toList();
-      return DetailLevel.parse(value).orElseThrow(() -> unknown(keywords, value));
+      return DetailLevel.parse(OldSettings.upgradeLevel(value.strip()))
+          .orElseThrow(() -> unknown(keywords, value));
     }
 
     GossipMode gossip() {

@@ -1,19 +1,37 @@
-package hearsay.ui.model.settings;
+package hearsay.ui.model.settings.migration;
 
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.WorkStore;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A store that takes over the progress which an earlier release has left in the settings. The
 /// settings lose it only once the store has it. Until then, each read includes it.
-record ProgressMigration(SettingsFile settings, WorkStore store) implements WorkStore {
+public record ProgressMigration(Source settings, WorkStore store) implements WorkStore {
   private static final Logger LOG = LoggerFactory.getLogger(ProgressMigration.class);
+
+  /// The settings file.
+  public interface Source {
+    Path path();
+
+    /// Returns where a file that is not JSON is set aside. That file may hold progress too.
+    Path badFile();
+
+    /// Returns the progress that an earlier release has left in the file.
+    Optional<ObjectNode> releasedProgress();
+
+    /// Removes the progress from the file, if `mayGo` accepts what the file has at this moment.
+    void dropReleasedProgress(Predicate<ObjectNode> mayGo) throws IOException;
+  }
 
   @Override
   public Contents read() throws IOException {
