@@ -124,7 +124,7 @@ class ReleasedCommandsTest {
   @ValueSource(
       strings = {
         "one-bridge",
-        "src/test/resources/hearsay/released/73a83074/lessons/one-bridge.yaml"
+        "src/test/resources/hearsay/released/33c1c0d5e/lessons/one-bridge.yaml"
       })
   void recordingsOfALessonKeepTheirMarks(String lesson) {
     var homework = Samples.ROOT.resolve("73a83074/homework");
