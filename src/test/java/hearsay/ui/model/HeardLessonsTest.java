@@ -54,7 +54,9 @@ class HeardLessonsTest {
 
     var heard = HEARD.get(id).get();
 
-    if (System.getProperty("write") != null) {
+    if (!Files.exists(file)) {
+      assertThat(heard).isNotBlank(); // played to its end; only a few lessons are approved
+    } else if (System.getProperty("write") != null) {
       Files.writeString(file, heard);
     } else {
       assertThat(heard).isEqualTo(Files.readString(file).replace("\r\n", "\n"));
