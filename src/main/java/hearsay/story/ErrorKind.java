@@ -3,7 +3,7 @@ package hearsay.story;
 /// What a [StoryException] is about. It tells whether an earlier wrong line may have caused the
 /// error, and whether the line may have been meant as words.
 enum ErrorKind {
-  /// A limit or the encoding, after which the rest of the text is not worth reading.
+  /// A limit, after which the rest of the text is not worth reading.
   FATAL,
   /// The text after a [Keyword].
   WORDS,

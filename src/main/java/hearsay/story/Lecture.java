@@ -66,7 +66,7 @@ public record Lecture(List<Story> stories, List<StoryWarning> warnings) {
   ///
   /// @throws StoryException naming each line that is wrong
   public static Lecture parse(String text) throws StoryException {
-    return LectureParser.parse(text, _ -> false);
+    return LectureParser.parse(text);
   }
 
   /// The text of the `title:` line; empty if there is none.

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,6 @@ final class LectureParser {
   private static final int MAX_WHY_CHARS = 300;
 
   private final List<String> lines;
-  private final Predicate<String> mayBeGarbled;
   private final int maxNode;
   private final List<Story> stories = new ArrayList<>();
   private final Mistakes mistakes = new Mistakes(this::explain);
@@ -51,19 +49,17 @@ final class LectureParser {
   private @Nullable String title;
   private int firstLine;
 
-  private LectureParser(String whole, Predicate<String> mayBeGarbled) {
-    this.mayBeGarbled = mayBeGarbled;
+  private LectureParser(String whole) {
     lines = List.of(whole.split("\\R", -1));
     maxNode = StoryParser.maxNode(lines);
     commands = new StoryParser(maxNode, mistakes);
   }
 
-  /// @param mayBeGarbled whether words depend on a guess about the file's encoding
-  static Lecture parse(String text, Predicate<String> mayBeGarbled) throws StoryException {
+  static Lecture parse(String text) throws StoryException {
     if (text.length() - (text.endsWith("\n") ? 1 : 0) > MAX_CHARS) {
       throw StoryException.of("text.long", MAX_CHARS);
     }
-    return new LectureParser(text, mayBeGarbled).readAll();
+    return new LectureParser(text).readAll();
   }
 
   private Lecture readAll() throws StoryException {
@@ -147,9 +143,6 @@ final class LectureParser {
                 : Normalizer.normalize(rest, Normalizer.Form.NFC));
     words.put(index, written);
     commands.closeStep();
-    if (mayBeGarbled.test(rest)) {
-      throw StoryException.of(ErrorKind.FATAL, "words.encoding", typed);
-    }
     if (written.keyword().isChoice() && written.text().isEmpty()) {
       return; // the author has not needed this line of a WordsTemplate
     }

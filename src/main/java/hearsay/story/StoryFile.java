@@ -1,4 +1,5 @@
 package hearsay.story;
+import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,9 +15,13 @@ public final class StoryFile {
   /// Holds the longest text that can be parsed, in UTF-8 or UTF-16 and with any line ends.
   public static final int MAX_BYTES = 4 << 20;
 
+  /// A line up to its comment, if no invalid bytes come before it. There is no comment in words,
+  /// which follow a colon, or in a name such as `Node#1`.
+  private static final Pattern COMMENT = Pattern.compile("\\h*#|[^:：\\x{fffd}]*#\\D");
+
   private StoryFile() {}
 
-  /// Reads a story in any encoding that an editor may have chosen.
+  /// Reads a story. Only its comments may have invalid bytes.
   ///
   /// @throws IOException with a user-facing message that names the file
   /// @throws StoryException naming the line and the command that is wrong, but not the file
@@ -25,30 +30,12 @@ public final class StoryFile {
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
-    TextFile content;
     try {
-      content = TextFile.read(file, MAX_BYTES);
+      return Lecture.parse(TextFile.read(file, MAX_BYTES).validText(COMMENT));
     } catch (IOException unreadable) {
-      throw unreadable(file, AtomicFile.reason(unreadable));
+      var why = StoryException.of("file.unreadable", file.toString(), AtomicFile.reason(unreadable));
+      throw new IOException(why.getMessage(), unreadable);
     }
-    try {
-      return LectureParser.parse(
-          content.text(),
-          words -> !content.guessedLines().isEmpty() && content.mayHaveGarbled(words));
-    } catch (StoryException wrong) {
-      try {
-        var _ = content.unambiguousText();
-      } catch (IOException _) {
-        // Correcting this text and saving it would garble the file.
-        throw unreadable(file, String.valueOf(wrong.getMessage()));
-      }
-      throw wrong;
-    }
-  }
-
-  private static IOException unreadable(Path file, String detail) {
-    return new IOException(
-        StoryException.of("file.unreadable", file.toString(), detail).getMessage());
   }
 
   /// Returns the file's name without its extensions: `talk` for `talk.md` and `talk.story.txt`.

@@ -25,13 +25,13 @@ class StoryFileTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  @ValueSource(strings = {"UTF-8", "x-UTF-16LE-BOM", "UTF-16"})
   void wordsSurviveAnyWayOfSaving(String charset) throws IOException, StoryException {
     var sample = StoryFile.read(Path.of("src/test/resources/hearsay/story/likes.story"));
     var text = sample.text();
 
     for (var saved :
-        List.of("\ufeff" + text, text.replace("\n", "\r\n"), text.replace('\n', '\r'))) {
+        List.of(text, text.replace("\n", "\r\n"), text.replace('\n', '\r'))) {
       assertThat(read(saved, charset)).isEqualTo(sample);
     }
     assertThat(read(Normalizer.normalize(text, Normalizer.Form.NFD), charset).scenes())
@@ -39,18 +39,13 @@ class StoryFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"scene: Işık, windows-1254", "say: Привет, windows-1251", "note: 你好, GBK"})
+  @CsvSource({"scene: Işık, windows-1254", "say: Привет, windows-1251", "note: 你好, GBK", "say: No # für, windows-1252", "names Jörg, windows-1252"})
   void unknownCodePageIsRefusedInWordsButNotInComments(String line, String charset)
       throws IOException, StoryException {
     assertThatThrownBy(() -> read("n1+1\n" + line, charset))
         .isInstanceOf(IOException.class)
         .hasMessageContainingAll("line 2", "UTF-8");
     assertThat(read("n1+1 # " + line, charset).only().entries()).hasSize(1);
-  }
-
-  @Test
-  void lettersThatCodePagesShareAreRead() throws IOException, StoryException {
-    assertThat(read("scene: „Zähler“", "windows-1252").only().title()).isEqualTo("„Zähler“");
   }
 
   @Tag("long")

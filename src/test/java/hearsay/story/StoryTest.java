@@ -168,7 +168,7 @@ class StoryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, \ufeff", "UTF-8, ''", "UTF-16LE, \ufeff", "UTF-16BE, ''", "windows-1252, ''"})
+  @CsvSource({"UTF-8, \ufeff", "UTF-8, ''", "UTF-16LE, \ufeff", "UTF-16BE, \ufeff"})
   void fileIsReadHoweverAnEditorSavedIt(Charset charset, String mark) throws Exception {
     var text =
         "Rule Or–Set  # Grüße; n9+milk\r\n\r\n\t“N1+Milk –> M1”\r\nCut\u00a0A–B, n2 –> N3.\rm1>n3";

@@ -12,42 +12,33 @@ import java.util.regex.Pattern;
 
 /// The content of a small user-written text file, as decoded by [TextLines].
 ///
-/// @param text the decoded text, in which every line ends with LF
-/// @param guessedLines the 1-based numbers of the lines whose encoding was guessed
-public record TextFile(String text, List<Long> guessedLines) {
+/// @param text the decoded text, in which every line ends with LF and invalid bytes are U+FFFD. Use
+///   [#validText] wherever they could change a result.
+/// @param invalidLines the 1-based numbers of the lines with invalid bytes
+public record TextFile(String text, List<Long> invalidLines) {
   private static final Texts TEXTS = Texts.of(TextFile.class);
 
-  /// Matches a character that a wrongly guessed encoding may have garbled. For example, Turkish ı,
-  /// ş and ğ would be read as ý, þ and ð. The pattern excludes ASCII, as well as the common letters
-  /// and punctuation that have the same codes in Windows-1250, 1252 and 1254.
-  private static final Pattern AMBIGUOUS =
-      Pattern.compile("[^\\p{ASCII}äöüÄÖÜßçÇéÉáíóúâîôë„“”‚‘’«»–—…•·€°§±×µ\\xA0]");
-
   public TextFile {
-    guessedLines = List.copyOf(guessedLines);
+    invalidLines = List.copyOf(invalidLines);
   }
 
-  /// Returns the text, after checking that a wrongly guessed encoding cannot have garbled it.
+  /// Returns the text.
   ///
-  /// @throws IOException if a line's meaning depends on the guess; the message names the line
-  public String unambiguousText() throws IOException {
-    var lines = text.lines().toList();
-    for (long number : guessedLines) {
-      if (AMBIGUOUS.matcher(lines.get((int) number - 1)).find()) {
-        throw new IOException(TEXTS.get("unknown_encoding", number));
-      }
+  /// @throws IOException if a line has invalid bytes; the message names the line and the remedy
+  public String validText() throws IOException {
+    if (!invalidLines.isEmpty()) {
+      throw new IOException(TEXTS.get("not_utf8", invalidLines.getFirst()));
     }
     return text;
   }
 
-  /// Whether a wrongly guessed encoding may have garbled this part of a line.
-  public boolean mayHaveGarbled(String part) {
-    if (!AMBIGUOUS.matcher(part).find()) {
-      return false;
-    }
+  /// Like [#validText()], but accepts invalid bytes in lines whose start matches `harmless`.
+  public String validText(Pattern harmless) throws IOException {
     var lines = text.lines().toList();
-    return guessedLines.stream()
-        .anyMatch(number -> lines.get(number.intValue() - 1).contains(part));
+    var harmful =
+        invalidLines.stream()
+            .filter(number -> !harmless.matcher(lines.get(number.intValue() - 1)).lookingAt());
+    return new TextFile(text, harmful.toList()).validText();
   }
 
   /// Reads a whole file.
@@ -70,17 +61,17 @@ public record TextFile(String text, List<Long> guessedLines) {
       throw new IOException(TEXTS.get("too_large", maxBytes));
     }
     var text = new StringBuilder();
-    var guessed = new ArrayList<Long>();
+    var invalid = new ArrayList<Long>();
     var lines = new TextLines(new ByteArrayInputStream(bytes), maxBytes);
     for (var line = lines.next(); line != null; line = lines.next()) {
       if (line.text().indexOf('\0') >= 0) {
         throw new IOException(TEXTS.get("binary"));
       }
-      if (line.flaw() == TextLines.Flaw.GUESSED_ENCODING) {
-        guessed.add(line.number());
+      if (line.flaw() == TextLines.Flaw.NOT_UTF_8) {
+        invalid.add(line.number());
       }
       text.append(line.text()).append('\n');
     }
-    return new TextFile(text.toString(), guessed);
+    return new TextFile(text.toString(), invalid);
   }
 }

@@ -1,37 +1,31 @@
 package hearsay.base.file;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
-import static java.nio.charset.StandardCharsets.UTF_32BE;
-import static java.nio.charset.StandardCharsets.UTF_32LE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.PushbackInputStream;
 import java.io.Reader;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.util.HexFormat;
+import java.nio.charset.CodingErrorAction;
 import org.jspecify.annotations.Nullable;
+import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
-/// Streaming line reader for text that users saved with any common editor or shell.
+/// Streaming line reader for users' text, which is UTF-8 unless a byte order mark says otherwise.
 ///
-/// The reader detects UTF-8, UTF-16 and UTF-32, removes byte order marks, and accepts LF, CRLF and
-/// CR line ends. A line that is not valid UTF-8 is decoded as Windows-1252 and flagged. An invalid
-/// line does not affect other lines. The caller closes the stream.
+/// The reader removes byte order marks, and accepts LF, CRLF and CR line ends. An invalid line does
+/// not affect other lines. The caller closes the stream.
 public final class TextLines {
-  private static final Charset LEGACY = Charset.forName("windows-1252");
-  private static final int SIGNATURE_BYTES = 4;
+  private static final int MAX_MARK_BYTES = 4;
   private static final int BUFFER_CHARS = 1 << 13;
+
+  /// The decoder's stand-in for invalid bytes. Unlike U+FFFD, it is no character of a valid text.
+  private static final String INVALID = "\uffff";
 
   public enum Flaw {
     NONE,
-    /// Marks a line that is not valid UTF-8. Its non-ASCII characters may be decoded wrongly.
-    GUESSED_ENCODING,
+    /// Marks a line with invalid bytes, which its text shows as U+FFFD.
+    NOT_UTF_8,
     /// Marks a line that exceeds the length limit. Such a line is returned with empty text.
     TOO_LONG
   }
@@ -40,10 +34,6 @@ public final class TextLines {
   public record Line(long number, String text, Flaw flaw) {}
 
   private final Reader in;
-
-  /// Whether each char from [#in] is one raw byte that has yet to be decoded.
-  private final boolean isRaw;
-
   private final int maxLength;
   private final char[] buffer = new char[BUFFER_CHARS];
   private int position;
@@ -52,32 +42,23 @@ public final class TextLines {
   private boolean isAfterCarriageReturn;
   private boolean isInLongLine;
 
-  /// Creates a reader and detects the encoding from the first bytes of the stream.
-  ///
-  /// @param maxLength the maximum line length, in chars for UTF-16 and UTF-32 and otherwise in
-  ///   bytes
+  /// Creates a reader of lines that have at most `maxLength` chars.
   public TextLines(InputStream bytes, int maxLength) throws IOException {
-    var stream = new PushbackInputStream(bytes, SIGNATURE_BYTES);
-    var signature = stream.readNBytes(SIGNATURE_BYTES);
-    stream.unread(signature);
-    var charset = charset(HexFormat.of().formatHex(signature));
-    this.in = new InputStreamReader(stream, charset);
-    this.isRaw = charset.equals(ISO_8859_1);
+    var stream = new BufferedInputStream(bytes);
+    stream.mark(MAX_MARK_BYTES);
+    var decoder = charset(stream.readNBytes(MAX_MARK_BYTES)).newDecoder();
+    stream.reset();
+    decoder.onMalformedInput(CodingErrorAction.REPLACE).replaceWith(INVALID);
+    this.in = new InputStreamReader(stream, decoder);
     this.maxLength = maxLength;
   }
 
-  /// Detects the encoding from a byte order mark or from the zero bytes of UTF-16 Latin text.
-  private static Charset charset(String signature) {
-    if (signature.equals("fffe0000")) {
-      return UTF_32LE;
+  /// The library's reader cannot decode the whole text, since it fails without naming a line.
+  private static Charset charset(byte[] start) throws IOException {
+    try (var reader = new YamlUnicodeReader(new ByteArrayInputStream(start))) {
+      var _ = reader.read(new char[0]); // reads the byte order mark
+      return reader.getEncoding();
     }
-    if (signature.equals("0000feff")) {
-      return UTF_32BE;
-    }
-    if (signature.matches("fffe.*|((?!00)..00){2}")) {
-      return UTF_16LE;
-    }
-    return signature.matches("feff.*|(00(?!00)..){2}") ? UTF_16BE : ISO_8859_1;
   }
 
   /// Returns the next line, or null at the end of the input. An overlong line is reported as soon
@@ -90,7 +71,7 @@ public final class TextLines {
       isAfterCarriageReturn = c == '\r';
       if (c == '\n' || c == '\r') {
         if (!completesCrlf && !isInLongLine) {
-          return decode(line.toString());
+          return finish(line.toString());
         }
         isInLongLine = false;
       } else if (!isInLongLine && line.append(c).length() > maxLength) {
@@ -98,7 +79,7 @@ public final class TextLines {
         return new Line(++number, "", Flaw.TOO_LONG);
       }
     }
-    return line.isEmpty() ? null : decode(line.toString());
+    return line.isEmpty() ? null : finish(line.toString());
   }
 
   private boolean fill() throws IOException {
@@ -107,20 +88,10 @@ public final class TextLines {
     return limit > 0;
   }
 
-  private Line decode(String chars) {
+  private Line finish(String chars) {
     // Concatenated files have byte order marks at the start of later lines too.
-    var mark = isRaw ? "\u00ef\u00bb\u00bf" : "\ufeff";
-    var text = chars.startsWith(mark) ? chars.substring(mark.length()) : chars;
-    number++;
-    if (!isRaw) {
-      return new Line(number, text, Flaw.NONE);
-    }
-    var bytes = text.getBytes(ISO_8859_1);
-    try {
-      var decoded = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-      return new Line(number, decoded.toString(), Flaw.NONE);
-    } catch (CharacterCodingException notUtf8) {
-      return new Line(number, new String(bytes, LEGACY), Flaw.GUESSED_ENCODING);
-    }
+    var text = chars.startsWith("\ufeff") ? chars.substring(1) : chars;
+    var flaw = text.contains(INVALID) ? Flaw.NOT_UTF_8 : Flaw.NONE;
+    return new Line(++number, text.replace(INVALID, "\ufffd"), flaw);
   }
 }

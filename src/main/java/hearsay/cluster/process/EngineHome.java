@@ -52,7 +52,7 @@ public record EngineHome(Path directory, Capabilities capabilities) implements C
               + " with --engine-home");
     }
     try {
-      var json = TextFile.read(file, MAX_FILE_BYTES).unambiguousText();
+      var json = TextFile.read(file, MAX_FILE_BYTES).validText();
       return new EngineHome(
           directory.toAbsolutePath(),
           capabilities(Json.parse(json.getBytes(StandardCharsets.UTF_8))));

@@ -41,7 +41,7 @@ final class EngineLauncher {
   private static String configuredJava(Path home) throws IOException {
     var file = home.resolve("java.path");
     return Files.exists(file)
-        ? TextFile.read(file, MAX_PATH_BYTES).unambiguousText().strip()
+        ? TextFile.read(file, MAX_PATH_BYTES).validText().strip()
         : Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 }

@@ -122,15 +122,15 @@ final class TraceReader {
   private static List<String> lines(InputStream text, MemoryBudget budget, TraceCollector found)
       throws IOException {
     var lines = new ArrayList<String>();
-    var guessed = new ArrayList<Long>();
+    var invalid = new ArrayList<Long>();
     try {
       var source = new TextLines(text, MAX_LINE_BYTES);
       for (var line = source.next(); line != null; line = source.next()) {
         if (line.flaw() == TextLines.Flaw.TOO_LONG) {
           budget.charge(MAX_LINE_BYTES);
           found.skipLine(line.number(), TEXTS.get("trace.long_line", MAX_LINE_MEBIBYTES));
-        } else if (line.flaw() == TextLines.Flaw.GUESSED_ENCODING) {
-          guessed.add(line.number());
+        } else if (line.flaw() == TextLines.Flaw.NOT_UTF_8) {
+          invalid.add(line.number());
         }
         budget.charge(line.text());
         budget.charge(LINE_BYTES);
@@ -139,7 +139,7 @@ final class TraceReader {
     } catch (EOFException | ZipException e) {
       found.warn(TEXTS.get("trace.damaged", Integer.toString(lines.size())));
     }
-    found.warnAbout("trace.encoding", guessed);
+    found.warnAbout("trace.encoding", invalid);
     return lines;
   }
 }

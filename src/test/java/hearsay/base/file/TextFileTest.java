@@ -1,4 +1,5 @@
 package hearsay.base.file;
+import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -19,10 +20,7 @@ class TextFileTest {
   private static final Texts TEXTS = Texts.of(TextFile.class);
 
   @ParameterizedTest
-  @CsvSource({
-    "UTF-8,false", "UTF-8,true", "UTF-16LE,false", "UTF-16LE,true",
-    "UTF-16BE,false", "UTF-16BE,true", "UTF-32LE,true", "UTF-32BE,true"
-  })
+  @CsvSource({"UTF-8,false", "UTF-8,true", "UTF-16LE,true", "UTF-16BE,true", "UTF-32LE,true"})
   void everyUnicodeEncodingAndLineEndGivesTheSameText(String charset, boolean hasMark)
       throws IOException {
     var clean = "Jörg\n\nIşık 李\n";
@@ -34,9 +32,20 @@ class TextFileTest {
   }
 
   @Test
-  void legacyLinesAreDecodedAndReported() throws IOException {
-    assertThat(read("a\nJörg".getBytes(ISO_8859_1)))
-        .isEqualTo(new TextFile("a\nJörg\n", List.of(2L)));
+  void invalidBytesAreRefusedByLineUnlessTheLineIsHarmless() throws IOException {
+    var file = read("a\r\n# Grüße\r\nJörg\r\nZoë".getBytes(ISO_8859_1));
+
+    assertThatIOException().isThrownBy(file::validText).withMessage(TEXTS.get("not_utf8", 2));
+    assertThatIOException()
+        .isThrownBy(() -> file.validText(Pattern.compile("#")))
+        .withMessage(TEXTS.get("not_utf8", 3));
+    assertThat(file.validText(Pattern.compile("[#JZ]"))).endsWith("\nJ\ufffdrg\nZo\ufffd\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"''", "a", "ab字", "a\ufffd"})
+  void shortTextsAndAStoredReplacementCharacterAreValid(String text) throws IOException {
+    assertThat(read(text.getBytes(UTF_8)).validText().strip()).isEqualTo(text);
   }
 
   @Test

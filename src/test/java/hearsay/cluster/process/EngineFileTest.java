@@ -18,7 +18,7 @@ class EngineFileTest {
   @TempDir private Path directory;
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "windows-1252"})
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM"})
   void readsADescriptionSavedOnWindows(Charset charset) throws IOException {
     Files.writeString(
         directory.resolve("engine.json"), "{\"name\":\"Zähler\",\"cuts\":\"x\"}\r\n", charset);

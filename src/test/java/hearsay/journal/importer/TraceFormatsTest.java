@@ -150,10 +150,16 @@ class TraceFormatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "windows-1252"})
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM"})
   void windowsEncodingsAreRead(String charset) throws Exception {
     assertThat(labels(read(PAIR + "{'node':'b','event':'prüft'}", charset)))
         .containsExactly("b:prüft");
+  }
+
+  @Test
+  void linesThatAreNotUtf8AreNamed() throws Exception {
+    assertThat(read(PAIR + "{'node':'b','event':'prüft'}", "windows-1252").warnings())
+        .contains(TEXTS.get("trace.encoding", "3"));
   }
 
   @Test

@@ -49,7 +49,7 @@ final class Pem {
 
   private Pem() {}
 
-  /// Returns the file's text as ASCII, whichever encoding the file was saved in.
+  /// Returns the file's text as ASCII.
   ///
   /// @throws IOException if the file is unreadable, too large or not text
   static byte[] bytes(Path file) throws IOException {

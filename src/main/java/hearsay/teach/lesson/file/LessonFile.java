@@ -23,6 +23,9 @@ public final class LessonFile {
   /// The maximum number of bytes to read, just enough to detect a file with too many characters.
   private static final int MAX_BYTES = 4 * YamlParser.MAX_CHARACTERS + 4;
 
+  /// An indented `#` may be a part of a text.
+  private static final Pattern COMMENT_LINE = Pattern.compile("#");
+
   private LessonFile() {}
 
   /// A parsed lesson and its problems in file order. `lesson` is empty if any problem is fatal.
@@ -86,7 +89,7 @@ public final class LessonFile {
   }
 
   static String text(Path file) throws IOException {
-    return TextFile.read(file, MAX_BYTES).unambiguousText();
+    return TextFile.read(file, MAX_BYTES).validText(COMMENT_LINE);
   }
 
   /// Parses the lesson variant that the seed selects. Invalid input is reported as problems in the

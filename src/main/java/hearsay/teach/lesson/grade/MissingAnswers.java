@@ -37,9 +37,6 @@ final class MissingAnswers {
       } else {
         files.put(item, file);
       }
-      if (file.isNameGuessed()) {
-        warn.accept(TEXTS.get("name.guessed", item.name(), file.student()));
-      }
     }
     return files;
   }

@@ -20,8 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The file that *Save my answers* writes, as described in `docs/grading.md`. Its keywords are
-/// never translated. Everything that decides a mark is ASCII, so no editor's encoding can change
-/// it.
+/// never translated. Everything that decides a mark is ASCII.
 ///
 /// @param hash the [LessonHash] of the variant that the student took
 /// @param steps that variant's [LessonHash#withoutWording]; empty if the file does not state it

@@ -34,10 +34,8 @@ record SeedReadings(List<Long> likely, List<Long> possible) {
   }
 
   /// Returns the readings of a file's `Seed:` lines. Only a single word rules out other seeds.
-  static SeedReadings typed(List<String> lines, boolean isEncodingGuessed) {
-    if (lines.size() == 1
-        && ONE_WORD.matcher(lines.getFirst()).matches()
-        && !(isEncodingGuessed && lines.getFirst().chars().anyMatch(c -> c > 127))) {
+  static SeedReadings typed(List<String> lines) {
+    if (lines.size() == 1 && ONE_WORD.matcher(lines.getFirst()).matches()) {
       return exactly(lines.getFirst());
     }
     return guessed(

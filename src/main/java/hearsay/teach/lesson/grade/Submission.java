@@ -1,4 +1,5 @@
 package hearsay.teach.lesson.grade;
+import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -19,13 +20,15 @@ import java.util.Locale;
 ///
 /// @param path the path within the submissions folder, separated by slashes
 /// @param student the author's name, or an empty string if the file states none
-/// @param isNameGuessed whether the name's letters depend on a guess of the file's encoding
 record Submission(
-    String path, String student, boolean isNameGuessed, SeedReadings seed, Content content) {
+    String path, String student, SeedReadings seed, Content content) {
   private static final Texts TEXTS = Texts.of(Submission.class);
 
   /// Anything else in a `Lesson:` line was added by an editor, and does not name another lesson.
   private static final String LESSON_ID = "[\\p{L}\\p{N}_-]+";
+
+  /// A line that can hold neither an answer nor a field, such as a greeting.
+  private static final Pattern REMARK = Pattern.compile("[^\\d:=]*+$");
 
   sealed interface Content {
     record Saved(SavedAnswers answers) implements Content {}
@@ -45,7 +48,7 @@ record Submission(
   }
 
   private interface TextReader {
-    Submission read(TextFile file) throws IOException;
+    Submission read(String text) throws IOException;
   }
 
   static SubmissionFolder.Wanted wanted() {
@@ -90,10 +93,10 @@ record Submission(
     return read(
         item,
         true,
-        file ->
-            SavedAnswers.isIn(file.text())
-                ? saved(item, file, versions.getFirst())
-                : typed(item, file, versions));
+        text ->
+            SavedAnswers.isIn(text)
+                ? saved(item, text, versions.getFirst())
+                : typed(item, text, versions));
   }
 
   /// Reads a file that should be a progress file. Any other is [Content.Unrelated].
@@ -101,14 +104,14 @@ record Submission(
     return read(
         item,
         false,
-        file -> {
-          if (!SavedAnswers.isIn(file.text())) {
-            var key = file.text().isBlank() ? "progress.empty" : "progress.type";
+        text -> {
+          if (!SavedAnswers.isIn(text)) {
+            var key = text.isBlank() ? "progress.empty" : "progress.type";
             return anonymous(item, new Content.Unrelated(TEXTS.get(key)));
           }
-          var saved = SavedAnswers.parse(file.text());
+          var saved = SavedAnswers.parse(text);
           var reason = new Content.Unrelated(TEXTS.get("progress.answers", saved.lesson()));
-          return named(item, file, saved.student(), SeedReadings.NONE, reason);
+          return named(item, text, saved.student(), SeedReadings.NONE, reason);
         });
   }
 
@@ -127,7 +130,7 @@ record Submission(
       if (hasExtension(item.name(), SessionFile.EXTENSION) && !isSaved(head)) {
         var label = StudentSeed.labelOf(SessionFile.read(item.content(), _ -> {}));
         var seed = label.isEmpty() ? SeedReadings.NONE : SeedReadings.exactly(label);
-        return new Submission(item.name(), "", false, seed, new Content.Recording(item.content()));
+        return new Submission(item.name(), "", seed, new Content.Recording(item.content()));
       }
       int limit = SavedProgress.isIn(text(head)) ? SavedProgress.MAX_BYTES : AnswersFile.MAX_BYTES;
       var file = TextFile.read(item.content(), limit);
@@ -135,12 +138,13 @@ record Submission(
       if (format.isPresent()) {
         return anonymous(item, new Content.Unreadable(TEXTS.get("rich_text", format.get())));
       }
-      if (!SavedProgress.isIn(file.text())) {
-        return otherText.read(file);
+      var text = file.validText(REMARK);
+      if (!SavedProgress.isIn(text)) {
+        return otherText.read(text);
       }
-      var progress = SavedProgress.parse(file.text());
+      var progress = SavedProgress.parse(text);
       return named(
-          item, file, progress.student(), SeedReadings.NONE, new Content.Progress(progress));
+          item, text, progress.student(), SeedReadings.NONE, new Content.Progress(progress));
     } catch (IOException e) {
       return anonymous(item, new Content.Unreadable(AtomicFile.reason(e)));
     } catch (SessionException e) {
@@ -166,43 +170,43 @@ record Submission(
     return new String(head, US_ASCII).replace("\0", "");
   }
 
-  private static Submission saved(SubmissionFolder.Item item, TextFile file, Lesson lesson)
+  private static Submission saved(SubmissionFolder.Item item, String text, Lesson lesson)
       throws IOException {
-    var saved = SavedAnswers.parse(file.text());
+    var saved = SavedAnswers.parse(text);
     if (!saved.lesson().equalsIgnoreCase(lesson.id())) {
       return saved.lesson().matches(LESSON_ID)
           ? named(
               item,
-              file,
+              text,
               saved.student(),
               SeedReadings.NONE,
               new Content.Unrelated(TEXTS.get("saved.other", saved.lesson())))
           : anonymous(item, new Content.Unreadable(TEXTS.get("saved.damaged", "Lesson")));
     }
-    return named(item, file, saved.student(), SeedReadings.of(saved), new Content.Saved(saved));
+    return named(item, text, saved.student(), SeedReadings.of(saved), new Content.Saved(saved));
   }
 
   private static Submission typed(
-      SubmissionFolder.Item item, TextFile file, List<Lesson> versions) {
-    var answers = new AnswersFile(file.text());
+      SubmissionFolder.Item item, String text, List<Lesson> versions) {
+    var answers = new AnswersFile(text);
     if (versions.stream().noneMatch(answers::hasAnswers)) {
       return anonymous(item, new Content.Unrelated(TEXTS.get("no_answers")));
     }
-    var seed = SeedReadings.typed(answers.seeds(), !file.guessedLines().isEmpty());
-    return named(item, file, answers.student(), seed, new Content.Typed(answers));
+    var seed = SeedReadings.typed(answers.seeds());
+    return named(item, text, answers.student(), seed, new Content.Typed(answers));
   }
 
   private static Submission named(
       SubmissionFolder.Item item,
-      TextFile file,
+      String text,
       String student,
       SeedReadings seed,
       Content content) {
-    var name = TypedText.asWritten(student, file.text());
-    return new Submission(item.name(), name, file.mayHaveGarbled(name), seed, content);
+    var name = TypedText.asWritten(student, text);
+    return new Submission(item.name(), name, seed, content);
   }
 
   private static Submission anonymous(SubmissionFolder.Item item, Content content) {
-    return new Submission(item.name(), "", false, SeedReadings.NONE, content);
+    return new Submission(item.name(), "", SeedReadings.NONE, content);
   }
 }

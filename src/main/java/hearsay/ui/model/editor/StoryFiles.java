@@ -68,7 +68,7 @@ public record StoryFiles(
       var story = StoryFile.read(file);
       return () -> play(story, file);
     } catch (StoryException wrong) {
-      var text = read(file);
+      var text = withLineFeeds(TextFile.read(file, StoryFile.MAX_BYTES).text());
       return () -> offerRepair(file, text, wrong);
     }
   }
@@ -252,8 +252,9 @@ public record StoryFiles(
         file,
         _ -> {
           if (!request.mayReplace && Files.exists(file)) {
-            if (losesEdits || !holds(file, document.savedText)) {
-              return () -> askToReplace(TEXTS.phrase("save.differs", name(file)), content, request);
+            var loss = loss(file, losesEdits ? null : document.savedText);
+            if (loss.isPresent()) {
+              return () -> askToReplace(loss.get(), content, request);
             }
             // The file may have that scene from when it was shorter.
             if (content.omission.isPresent()) {
@@ -306,20 +307,27 @@ public record StoryFiles(
     return parts.toString();
   }
 
-  /// Whether a file has this text. It does not after another program has changed it, or if the
-  /// command line has given the story another rule.
-  private static boolean holds(Path file, @Nullable String text) {
+  /// Returns the question to ask before a file is overwritten, unless it has exactly this text. It
+  /// does not after another program has changed it, if the command line has given the story another
+  /// rule, or if a comment could not be decoded.
+  private static Optional<Phrase> loss(Path file, @Nullable String text) {
     try {
+      var stored = TextFile.read(file, StoryFile.MAX_BYTES);
       // Reading a file gives its last line an end.
-      return text != null
-          && read(file).stripTrailing().equals(text.replaceAll("\\R", "\n").stripTrailing());
+      var held = withLineFeeds(stored.text()).stripTrailing();
+      if (text != null && held.equals(withLineFeeds(text).stripTrailing())) {
+        return stored.invalidLines().stream()
+            .findFirst()
+            .map(line -> TEXTS.phrase("save.not_utf8", name(file), line));
+      }
     } catch (IOException _) {
-      return false;
+      // The file no longer holds a story.
     }
+    return Optional.of(TEXTS.phrase("save.differs", name(file)));
   }
 
-  private static String read(Path file) throws IOException {
-    return TextFile.read(file, StoryFile.MAX_BYTES).text().replaceAll("\\R", "\n");
+  private static String withLineFeeds(String text) {
+    return text.replaceAll("\\R", "\n");
   }
 
   private static ProcessNames.Verbatim name(Path file) {

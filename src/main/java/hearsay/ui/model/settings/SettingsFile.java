@@ -88,7 +88,7 @@ public record SettingsFile(Path path) {
   private Optional<ObjectNode> read() throws IOException {
     try {
       return Files.exists(path)
-          ? Optional.of(SettingsJson.parse(TextFile.read(path, MAX_BYTES).unambiguousText()))
+          ? Optional.of(SettingsJson.parse(TextFile.read(path, MAX_BYTES).validText()))
           : Optional.empty();
     } catch (IllegalArgumentException invalid) {
       throw new IOException(invalid.getMessage(), invalid);

@@ -71,7 +71,7 @@ public record WindowPreset(
   /// Reads a preset, or throws an [IOException] whose message gives the file, line and remedy.
   public static WindowPreset read(Path file) throws IOException {
     try {
-      var preset = PresetText.read(TextFile.read(file, MAX_BYTES).unambiguousText());
+      var preset = PresetText.read(TextFile.read(file, MAX_BYTES).validText(PresetText.COMMENTED));
       return new WindowPreset(
           preset.start, preset.panes, preset.hidden, resolveLesson(preset.lesson, file));
     } catch (IOException unreadable) {

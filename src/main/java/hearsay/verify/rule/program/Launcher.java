@@ -1,7 +1,6 @@
 package hearsay.verify.rule.program;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.base.file.TextFile;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
@@ -120,7 +119,7 @@ final class Launcher {
 
   private static String read(Path file, String name) {
     try {
-      return TextFile.read(file, Sources.MAX_FILE_BYTES).text();
+      return Sources.code(file, RuleSource.isJava(file));
     } catch (IOException e) {
       var detail = Detail.of("rule.unreadable", name, AtomicFile.reason(e));
       throw new RuleFault(Kind.UNREADABLE, detail, 0, true);

@@ -1,4 +1,5 @@
 package hearsay.verify.rule.project;
+import java.util.regex.Pattern;
 
 import hearsay.base.file.TextFile;
 import java.io.IOException;
@@ -17,6 +18,10 @@ public final class Sources {
   public static final int MAX_FILE_BYTES = 1 << 20;
   private static final int MAX_FOLDER_ENTRIES = 20_000;
 
+  // A line up to its comment, if no string and no invalid bytes come before it.
+  private static final Pattern JAVA_COMMENT = Pattern.compile("[^\"'\\x{fffd}]*/[/*]|\\h*\\*");
+  private static final Pattern PYTHON_COMMENT = Pattern.compile("[^\"'\\x{fffd}]*#");
+
   /// A file or folder, under the name that it was handed in with.
   record Entry(Path path, FileName name) {}
 
@@ -30,6 +35,11 @@ public final class Sources {
   /// @param names the real names of the files that were unpacked under other names
   public Sources(Map<Path, String> names) {
     names.forEach((path, name) -> this.names.put(canonical(path), name));
+  }
+
+  /// Reads code that is to be run. Only its comments may have invalid bytes.
+  public static String code(Path file, boolean isJava) throws IOException {
+    return TextFile.read(file, MAX_FILE_BYTES).validText(isJava ? JAVA_COMMENT : PYTHON_COMMENT);
   }
 
   /// Returns a file, or nothing if it cannot be read as text.

@@ -29,7 +29,7 @@ class EditedLessonTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-16", "UTF-16LE", "windows-1252"})
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM"})
   void readsWindowsEncodings(Charset charset) throws IOException {
     assertThat(saved("„Größe“", charset).lesson().orElseThrow().title().in("de"))
         .isEqualTo("„Größe“");
@@ -39,12 +39,12 @@ class EditedLessonTest {
   @CsvSource(
       delimiter = '|',
       quoteCharacter = '~',
-      value = {"Dağıtık|windows-1254", "Węzeł|windows-1250"})
-  void refusesTextThatAGuessWouldGarble(String title, Charset charset) throws IOException {
+      value = {"Dağıtık|windows-1254", "Größe|windows-1252"})
+  void refusesTextThatIsNotUtf8(String title, Charset charset) throws IOException {
     var result = saved(title, charset);
     assertThat(result.lesson()).isEmpty();
     assertThat(result.problems().getFirst().message())
-        .contains(Texts.of(TextFile.class).get("unknown_encoding", 3));
+        .contains(Texts.of(TextFile.class).get("not_utf8", 3));
   }
 
   @ParameterizedTest

@@ -1,4 +1,5 @@
 package hearsay.teach.lesson.grade;
+import hearsay.base.file.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -59,7 +60,7 @@ class SavedAnswersTest {
     "bob/answers.txt, UTF-8, true",
     "a/b/.hidden.pdf, UTF-16LE, true",
     "x.hearsay, UTF-16BE, true",
-    "x.zip, windows-1252, false"
+    "x.zip, UTF-8, false"
   })
   void isRecognisedUnderAnyNameAndInAnyEncoding(String name, Charset charset, boolean hasMark)
       throws IOException {
@@ -179,12 +180,14 @@ class SavedAnswersTest {
   }
 
   @Test
-  void nameInAnUncertainEncodingIsReported() throws IOException {
-    var text = sample().replace("Jörg Müller", "Işık");
-    HOMEWORK.mark(
-        Files.writeString(directory.resolve("a.txt"), text, Charset.forName("windows-1254")));
+  void nameThatIsNotUtf8IsCheckedByHandAndTheOthersAreGraded() throws IOException {
+    var turkish = Charset.forName("windows-1254");
+    Files.writeString(directory.resolve("a.txt"), sample().replace("Jörg Müller", "Işık"), turkish);
+    Files.writeString(directory.resolve("b.txt"), "Teşekkürler\nSeed: anna\n2: 5", turkish);
 
-    assertThat(HOMEWORK.warnings()).contains(TEXTS.get("name.guessed", "a.txt", "Iþýk"));
+    assertThat(rows(directory)).startsWith("a=CHECK_BY_HAND;b=MET");
+    assertThat(HOMEWORK.warnings())
+        .anyMatch(it -> it.contains(Texts.of(TextFile.class).get("not_utf8", 2)));
   }
 
   @Test

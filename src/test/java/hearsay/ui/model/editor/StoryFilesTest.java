@@ -1,4 +1,5 @@
 package hearsay.ui.model.editor;
+import java.nio.charset.StandardCharsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +68,19 @@ class StoryFilesTest {
     assertThat(user.dialogs).isEmpty();
     assertThat(user.question()).isEmpty();
     assertThat(user.mayQuit()).isTrue();
+  }
+
+  @Test
+  void aCommentThatIsNotUtf8IsNotOverwrittenWithoutAQuestion() throws IOException {
+    var bytes = STORY.replace("mine", "Grüße").getBytes(StandardCharsets.ISO_8859_1);
+    Files.write(file(), bytes);
+    user.act(() -> user.model.storyFiles().open(file()));
+    user.edit("Why?", "How?");
+
+    user.save(file());
+
+    assertThat(user.question()).contains(TEXTS.get("save.not_utf8", "demo.story", 1));
+    assertThat(file()).hasBinaryContent(bytes);
   }
 
   @Test

@@ -23,7 +23,7 @@ class RuleFileTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @CsvSource({"UTF-8, true", "UTF-16LE, true", "ISO-8859-1, false"})
+  @CsvSource({"UTF-8, true", "UTF-16LE, true"})
   @Tag("long")
   void fileLoadsAsPeopleSaveIt(String encoding, boolean hasMark) throws IOException {
     var code =
@@ -70,6 +70,20 @@ class RuleFileTest {
     assertThat(fault.isLoadFailure()).isTrue();
     assertThat(fault.line().orElse(0)).isEqualTo(line);
     assertThat(fault.getMessage()).startsWith("rule.py").contains(cause);
+  }
+
+  @Test
+  @Tag("long")
+  void onlyCommentsMayHaveBytesThatAreNotUtf8() throws IOException {
+    var file = Programs.write(folder, "");
+    var code = Files.readString(file);
+    var latin = Charset.forName("ISO-8859-1");
+
+    Files.writeString(file, "WORD = 7  # Größe\n" + code, latin);
+    Programs.start(file).close();
+
+    Files.writeString(file, "# Größe\nWORD = '# Größe'\n" + code, latin);
+    assertThat(faultOf(() -> Programs.start(file))).hasMessageContainingAll("line 2", "UTF-8");
   }
 
   @Test

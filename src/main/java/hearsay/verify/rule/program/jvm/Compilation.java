@@ -2,7 +2,6 @@ package hearsay.verify.rule.program.jvm;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import hearsay.base.file.TextFile;
 import hearsay.verify.rule.project.Sources;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -56,7 +55,7 @@ final class Compilation extends ForwardingJavaFileManager<StandardJavaFileManage
     settings.forEach((field, path) -> {
       if (field.startsWith(HELPER_FIELD)) {
         var type = field.substring(HELPER_FIELD.length());
-        Text text = () -> TextFile.read(Path.of(path), Sources.MAX_FILE_BYTES).text();
+        Text text = () -> Sources.code(Path.of(path), /* isJava= */ true);
         helpers.add(new Source(settings.getOrDefault("name:" + type, type), type, text));
       }
     });
