@@ -1,5 +1,4 @@
 package hearsay.story;
-import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -7,6 +6,7 @@ import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 
 /// A story in a text file, which may have any name.
 public final class StoryFile {
@@ -33,7 +33,8 @@ public final class StoryFile {
     try {
       return Lecture.parse(TextFile.read(file, MAX_BYTES).validText(COMMENT));
     } catch (IOException unreadable) {
-      var why = StoryException.of("file.unreadable", file.toString(), AtomicFile.reason(unreadable));
+      var why =
+          StoryException.of("file.unreadable", file.toString(), AtomicFile.reason(unreadable));
       throw new IOException(why.getMessage(), unreadable);
     }
   }

@@ -30,8 +30,7 @@ class StoryFileTest {
     var sample = StoryFile.read(Path.of("src/test/resources/hearsay/story/likes.story"));
     var text = sample.text();
 
-    for (var saved :
-        List.of(text, text.replace("\n", "\r\n"), text.replace('\n', '\r'))) {
+    for (var saved : List.of(text, text.replace("\n", "\r\n"), text.replace('\n', '\r'))) {
       assertThat(read(saved, charset)).isEqualTo(sample);
     }
     assertThat(read(Normalizer.normalize(text, Normalizer.Form.NFD), charset).scenes())
@@ -39,7 +38,13 @@ class StoryFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"scene: Işık, windows-1254", "say: Привет, windows-1251", "note: 你好, GBK", "say: No # für, windows-1252", "names Jörg, windows-1252"})
+  @CsvSource({
+    "scene: Işık, windows-1254",
+    "say: Привет, windows-1251",
+    "note: 你好, GBK",
+    "say: No # für, windows-1252",
+    "names Jörg, windows-1252"
+  })
   void unknownCodePageIsRefusedInWordsButNotInComments(String line, String charset)
       throws IOException, StoryException {
     assertThatThrownBy(() -> read("n1+1\n" + line, charset))

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -188,7 +187,6 @@ public final class AtomicFile {
       case NoSuchFileException _ -> TEXTS.get("missing");
       case AccessDeniedException _ -> TEXTS.get("denied");
       case FileAlreadyExistsException _ -> TEXTS.get("taken");
-      case CharacterCodingException _ -> TEXTS.get("no_text");
       case FileSystemLoopException _ -> TEXTS.get("link_loop");
       case FileSystemException system when system.getReason() != null -> system.getReason();
       default -> e.getMessage() == null ? TEXTS.get("aborted") : e.getMessage();

@@ -1,10 +1,9 @@
 package hearsay.teach.lesson.file;
 
+import hearsay.base.file.Resources;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 
 /// The small, commented example from which authors start a new lesson.
 public final class LessonTemplate {
@@ -23,13 +22,6 @@ public final class LessonTemplate {
     if (Files.exists(file)) {
       throw new IOException(file + " already exists: choose a different name");
     }
-    LessonFile.write(file, text().replace(ID, id));
-  }
-
-  private static String text() throws IOException {
-    try (var bytes =
-        Objects.requireNonNull(LessonTemplate.class.getResourceAsStream(RESOURCE), RESOURCE)) {
-      return new String(bytes.readAllBytes(), StandardCharsets.UTF_8);
-    }
+    LessonFile.write(file, Resources.text(LessonTemplate.class, RESOURCE).replace(ID, id));
   }
 }

@@ -1,5 +1,4 @@
 package hearsay.teach.lesson.grade;
-import java.util.regex.Pattern;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
@@ -15,13 +14,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /// A submitted file and what its content says about its author.
 ///
 /// @param path the path within the submissions folder, separated by slashes
 /// @param student the author's name, or an empty string if the file states none
-record Submission(
-    String path, String student, SeedReadings seed, Content content) {
+record Submission(String path, String student, SeedReadings seed, Content content) {
   private static final Texts TEXTS = Texts.of(Submission.class);
 
   /// Anything else in a `Lesson:` line was added by an editor, and does not name another lesson.
@@ -186,8 +185,7 @@ record Submission(
     return named(item, text, saved.student(), SeedReadings.of(saved), new Content.Saved(saved));
   }
 
-  private static Submission typed(
-      SubmissionFolder.Item item, String text, List<Lesson> versions) {
+  private static Submission typed(SubmissionFolder.Item item, String text, List<Lesson> versions) {
     var answers = new AnswersFile(text);
     if (versions.stream().noneMatch(answers::hasAnswers)) {
       return anonymous(item, new Content.Unrelated(TEXTS.get("no_answers")));
@@ -197,11 +195,7 @@ record Submission(
   }
 
   private static Submission named(
-      SubmissionFolder.Item item,
-      String text,
-      String student,
-      SeedReadings seed,
-      Content content) {
+      SubmissionFolder.Item item, String text, String student, SeedReadings seed, Content content) {
     var name = TypedText.asWritten(student, text);
     return new Submission(item.name(), name, seed, content);
   }

@@ -1,6 +1,7 @@
 package hearsay.ui.export.page;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.file.Resources;
 import hearsay.base.text.Direction;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
@@ -258,9 +259,7 @@ public final class PageExport {
     AtomicFile.write(file, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
   }
 
-  private static String resource(String name) throws IOException {
-    try (var file = Objects.requireNonNull(PageExport.class.getResourceAsStream(name), name)) {
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8);
-    }
+  private static String resource(String name) {
+    return Resources.text(PageExport.class, name);
   }
 }

@@ -8,8 +8,6 @@ import hearsay.engine.rule.RuleFault.Kind;
 import hearsay.verify.rule.project.Project;
 import hearsay.verify.rule.project.Sources;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -62,18 +60,6 @@ final class Launcher {
               .collect(Collectors.joining(", "));
       var detail = Detail.of("rule.helper.ambiguous", first.get().getKey(), files);
       throw new Faults(name, true).of(Kind.MISSING, detail);
-    }
-  }
-
-  static String text(String resource) {
-    return new String(resource(resource), StandardCharsets.UTF_8);
-  }
-
-  static byte[] resource(String name) {
-    try (var in = Objects.requireNonNull(Launcher.class.getResourceAsStream(name))) {
-      return in.readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

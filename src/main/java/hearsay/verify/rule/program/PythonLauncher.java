@@ -1,5 +1,6 @@
 package hearsay.verify.rule.program;
 
+import hearsay.base.file.Resources;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
@@ -7,6 +8,7 @@ import hearsay.engine.rule.RuleFault;
 import hearsay.engine.rule.RuleFault.Kind;
 import hearsay.verify.rule.program.Launcher.Started;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -77,11 +79,15 @@ final class PythonLauncher {
   }
 
   static byte[] loader() {
-    return Launcher.resource("python/loader.py");
+    return resource("loader").getBytes(StandardCharsets.UTF_8);
   }
 
   static byte[] modules() {
-    return Requests.sources(MODULES, name -> Launcher.text("python/" + name + ".py"));
+    return Requests.sources(MODULES, PythonLauncher::resource);
+  }
+
+  private static String resource(String module) {
+    return Resources.text(PythonLauncher.class, "python/" + module + ".py");
   }
 
   private static Detail advice() {

@@ -1,5 +1,4 @@
 package hearsay.verify.rule.project;
-import java.util.regex.Pattern;
 
 import hearsay.base.file.TextFile;
 import java.io.IOException;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// The folders and source files on disk, each of which is read at most once. Not thread-safe.
 public final class Sources {

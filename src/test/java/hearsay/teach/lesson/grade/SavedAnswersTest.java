@@ -1,10 +1,10 @@
 package hearsay.teach.lesson.grade;
-import hearsay.base.file.TextFile;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.file.TextFile;
 import hearsay.base.text.Texts;
 import java.io.IOException;
 import java.nio.charset.Charset;
