@@ -52,10 +52,10 @@ record PresetText(Map<String, Line> entries) {
 
   private static final Pattern QUOTED = Pattern.compile("[\"'“„‘](.*?)[\"'”“’](?: +#.*)?");
 
-  /// Matches a trailing comment, but not the `#` in a file name such as `week #3.yaml`. A line up
-  /// to its comment, if no invalid bytes come before it.
+  /// Matches a line up to its comment, if no invalid bytes come before it.
   static final Pattern COMMENTED = Pattern.compile("\\h*#|[^\"'\\x{fffd}]*\\h#\\D");
 
+  /// Matches a trailing comment, but not the `#` in a file name such as `week #3.yaml`.
   private static final Pattern COMMENT = Pattern.compile("(^| )#(?!\\d[^#]*\\.ya?ml).*");
 
   /// The bottom pane's tabs by number. For the first, see [Panes#impliedStage].
