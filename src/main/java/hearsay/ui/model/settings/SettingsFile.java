@@ -90,7 +90,7 @@ public record SettingsFile(Path path) implements ProgressMigration.Source {
   private Optional<ObjectNode> read() throws IOException {
     try {
       return Files.exists(path)
-          ? Optional.of(SettingsJson.parse(TextFile.read(path, MAX_BYTES).unambiguousText()))
+          ? Optional.of(SettingsJson.parse(TextFile.read(path, MAX_BYTES).validText()))
           : Optional.empty();
     } catch (IllegalArgumentException invalid) {
       throw new IOException(invalid.getMessage(), invalid);

@@ -1,7 +1,6 @@
 package hearsay.verify.rule.program;
 
 import hearsay.base.file.AtomicFile;
-import hearsay.base.file.TextFile;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.engine.rule.RuleFault;
@@ -9,8 +8,6 @@ import hearsay.engine.rule.RuleFault.Kind;
 import hearsay.verify.rule.project.Project;
 import hearsay.verify.rule.project.Sources;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,18 +63,6 @@ final class Launcher {
     }
   }
 
-  static String text(String resource) {
-    return new String(resource(resource), StandardCharsets.UTF_8);
-  }
-
-  static byte[] resource(String name) {
-    try (var in = Objects.requireNonNull(Launcher.class.getResourceAsStream(name))) {
-      return in.readAllBytes();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
   /// Waits until a runner announces itself, and closes the process if it does not. A wrapper or an
   /// installer may print other lines first.
   static Optional<Started> awaitRunner(ChildProcess child) throws InterruptedException {
@@ -120,7 +105,7 @@ final class Launcher {
 
   private static String read(Path file, String name) {
     try {
-      return TextFile.read(file, Sources.MAX_FILE_BYTES).text();
+      return Sources.code(file, RuleSource.isJava(file));
     } catch (IOException e) {
       var detail = Detail.of("rule.unreadable", name, AtomicFile.reason(e));
       throw new RuleFault(Kind.UNREADABLE, detail, 0, true);

@@ -9,6 +9,7 @@ import hearsay.ui.model.session.Sessions;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,6 +68,19 @@ class StoryFilesTest {
     assertThat(user.dialogs).isEmpty();
     assertThat(user.question()).isEmpty();
     assertThat(user.mayQuit()).isTrue();
+  }
+
+  @Test
+  void aCommentThatIsNotUtf8IsNotOverwrittenWithoutAQuestion() throws IOException {
+    var bytes = STORY.replace("mine", "Grüße").getBytes(StandardCharsets.ISO_8859_1);
+    Files.write(file(), bytes);
+    user.act(() -> user.model.storyFiles().open(file()));
+    user.edit("Why?", "How?");
+
+    user.save(file());
+
+    assertThat(user.question()).contains(TEXTS.get("save.not_utf8", "demo.story", 1));
+    assertThat(file()).hasBinaryContent(bytes);
   }
 
   @Test
