@@ -50,19 +50,12 @@ public final class StartChoice {
     return chosen;
   }
 
-  /// Whether the start-up settings match the current setup and window size.
-  public boolean matchesCurrent(LabSettings.WindowSize size) {
-    var usual = chosen.get().size();
-    return usual.isCloseTo(size) && chosen.get().equals(current.start(usual));
-  }
-
-  /// Switches the start-up settings between the current setup and the defaults.
-  public void toggle(LabSettings.WindowSize size) {
-    chosen.set(matchesCurrent(size) ? LabSettings.DEFAULT.start() : current.start(size));
+  /// Makes the current setup and window size the start-up settings.
+  public void save(LabSettings.WindowSize size) {
+    chosen.set(current.start(size));
     var rule = ClusterChoice.name(chosen.get().cluster().rule());
     var asNow = current.choice().fileName().isEmpty() ? "start.as_now" : "start.custom";
-    captions.showText(
-        matchesCurrent(size) ? TEXTS.phrase(asNow, rule) : TEXTS.phrase("start.as_first"));
+    captions.showText(TEXTS.phrase(asNow, rule));
   }
 
   /// Restores the default preferences. The run goes on.

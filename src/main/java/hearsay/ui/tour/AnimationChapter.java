@@ -40,11 +40,7 @@ record AnimationChapter(TourDriver driver) {
     var shell = Texts.of(LabWindow.class);
     driver
         .robot()
-        .choose(
-            "menu-cluster",
-            shell.get("nodes"),
-            shell.get("nodes.count"),
-            Integer.toString(LARGE_CLUSTER));
+        .search(shell.get("nodes.count") + " " + LARGE_CLUSTER);
     driver.until(
         "sixty nodes agree",
         now -> now.nodes().size() == LARGE_CLUSTER && TourDriver.isConverged(now, before));

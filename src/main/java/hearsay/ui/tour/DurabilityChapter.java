@@ -34,7 +34,7 @@ record DurabilityChapter(TourDriver driver) {
     driver
         .robot()
         .choose(
-            "menu-cluster", shell.get("advanced"), shell.get("name.log"), shell.get("log.with"));
+            "menu-cluster", shell.get("log.with"));
     driver.until("the new cluster runs", now -> now.environment().isLogged());
     driver.until(
         "the new cluster uses disk storage", now -> isFresh(now) && now.environment().isLogged());

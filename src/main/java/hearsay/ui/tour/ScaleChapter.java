@@ -21,7 +21,7 @@ record ScaleChapter(TourDriver driver) {
   void play() {
     driver.showDetails(true);
     var shell = Texts.of(LabWindow.class);
-    driver.robot().choose("menu-cluster", shell.get("advanced"), shell.get("view.scale"));
+    driver.robot().search(shell.get("view.scale"));
     FxThread.until(() -> "the scale lab opens", () -> scene().isPresent());
     var scene = FxThread.get(() -> scene().orElseThrow());
     FxThread.run(() -> {

@@ -1,5 +1,6 @@
 package hearsay.ui.tour;
 
+import hearsay.ui.shell.action.ActionSearch;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.shell.LabWindow;
@@ -110,6 +111,11 @@ final class TourRobot {
       chooseItem(text);
     }
     resetMouse();
+  }
+
+  /// Runs the best match of a search, for a command that no menu shows.
+  void search(String query) {
+    FxThread.run(() -> new ActionSearch(window.actions()).find(query).getFirst().action().run());
   }
 
   /// Opens a node's context menu and clicks the given items in order. The menu is opened with a

@@ -298,17 +298,11 @@ class LabViewModelTest {
     assertThat(viewModel.settings().start()).isEqualTo(LabSettings.DEFAULT.start());
 
     var size = new LabSettings.WindowSize(1900, 1000);
-    viewModel.start().toggle(size);
+    viewModel.start().save(size);
 
-    assertThat(viewModel.start().matchesCurrent(size)).isTrue();
-    assertThat(viewModel.start().matchesCurrent(LabSettings.DEFAULT.start().size())).isFalse();
     assertThat(viewModel.settings().start().size()).isEqualTo(size);
     assertThat(viewModel.settings().start().level()).isEqualTo(DetailLevel.EXPLORE);
     assertThat(viewModel.settings().start().cluster().nodes()).isEqualTo(3);
-
-    viewModel.start().toggle(size);
-
-    assertThat(viewModel.settings().start()).isEqualTo(LabSettings.DEFAULT.start());
   }
 
   @Test

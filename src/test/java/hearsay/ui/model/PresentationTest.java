@@ -55,7 +55,7 @@ class PresentationTest {
     stage.set(StageView.BOTH);
     open("show diagram vector; n1+1; show diagram lamport; n2+1");
     assertThat(stage.get()).isEqualTo(StageView.DIAGRAM);
-    model.start().toggle(LabSettings.DEFAULT.start().size());
+    model.start().save(LabSettings.DEFAULT.start().size());
     assertThat(model.settings().start().stage()).isEqualTo(StageView.BOTH);
 
     stage.set(StageView.GRAPH);

@@ -46,12 +46,12 @@ class CartCommandsOnScreenTest {
     assertThat(find(SHELL.text("item.add")))
         .noneMatch(it -> it.title().contains(SHELL.text("item.add")));
 
-    assertThat(find(SHELL.text("name.log"))).anyMatch(result -> isUnder(result, "name.log"));
+    assertThat(find(SHELL.text("log.with"))).anyMatch(result -> isUnder(result, "log.with"));
 
     choose(Rule.SIBLINGS);
 
     for (var key :
-        List.of("node.read", "name.consistency", "name.log", "rule.inject", "view.scale")) {
+        List.of("node.read", "name.consistency", "log.with", "rule.inject", "view.scale")) {
       assertThat(find(SHELL.text(key))).as(key).noneMatch(result -> isUnder(result, key));
     }
     lab.until(() -> !lab.isShown("#consistency"));

@@ -57,8 +57,7 @@ class ExploreTest {
     explore();
     assertThat(lab.isShown("#rule .broken-icon")).isFalse();
 
-    lab.choose(
-        "#menu-cluster", SHELL.text("advanced"), SHELL.text("name.log"), SHELL.text("amnesia"));
+    search(SHELL.text("amnesia"));
     lab.until(() -> lab.isShown("#rule .broken-icon"));
 
     lab.run(() -> lab.viewModel().appearance().levelProperty().set(DetailLevel.LECTURE));
@@ -72,9 +71,7 @@ class ExploreTest {
   void aUserBreaksALawAndEverythingSaysSo() {
     explore();
 
-    lab.choose(
-        "#menu-cluster", SHELL.text("advanced"), SHELL.text("rule.inject"), BUGS.text("sums.name"));
-
+    search(SHELL.text("rule.inject") + " " + BUGS.text("sums.name"));
     lab.untilSnapshot(now -> now.environment().bug() == InjectedBug.SUMS);
     lab.until(() -> lab.isShown("#rule .broken-icon"));
     assertThat(lab.onFx(() -> lab.stage().getTitle())).endsWith(BUGS.text("sums.name"));
@@ -116,7 +113,7 @@ class ExploreTest {
 
   @Test
   void theArchitectureIsShownAndItsServerStoppedAndStartedByClicks() {
-    lab.choose("#menu-view", SHELL.text("name.stage"), SHELL.text("stage.inside"));
+    lab.choose("#menu-view", SHELL.text("stage.inside"));
     lab.until(() -> lab.isShown("#discovery-server"));
     lab.until(() -> registered() == 5);
 
@@ -133,9 +130,13 @@ class ExploreTest {
 
   private void keepLogs() {
     lab.choose(
-        "#menu-cluster", SHELL.text("advanced"), SHELL.text("name.log"), SHELL.text("log.with"));
+        "#menu-cluster", SHELL.text("log.with"));
     lab.untilSnapshot(now -> now.environment().isLogged() && now.nodes().size() == 5);
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
+  }
+
+  private void search(String query) {
+    lab.run(() -> new ActionSearch(lab.window().actions()).find(query).getFirst().action().run());
   }
 
   private void explore() {

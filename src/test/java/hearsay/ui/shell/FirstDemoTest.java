@@ -94,7 +94,7 @@ class FirstDemoTest {
 
   private void loseAnUpdate() {
     switchTo(Rule.VERSIONED);
-    lab.choose("#menu-cluster", SHELL.text("updates"), SHELL.text("name.concurrent"));
+    lab.choose("#menu-cluster", SHELL.text("name.concurrent"));
     lab.untilSnapshot(now -> now.operations().value().intValue() == 2);
     untilValues(1, 1);
   }
@@ -118,7 +118,7 @@ class FirstDemoTest {
   }
 
   private void seeTheCapTheorem() {
-    lab.choose("#menu-cluster", SHELL.text("name.resetAll"));
+    lab.choose("#menu-cluster", SHELL.text("menu.resetAll"));
     lab.untilSnapshot(now -> now.rule() == Rule.PN && now.running().size() == 5);
     // First screen has restored the default delay, with which a timeout takes 15 s.
     lab.run(() -> lab.viewModel().pace().setHopNanos(HOP_NANOS));

@@ -1,5 +1,8 @@
 package hearsay.ui.shell;
 
+import hearsay.ui.shell.action.MenuEntry;
+import hearsay.ui.shell.action.ActionGroup;
+import hearsay.ui.shell.action.Action;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,10 +24,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("long")
 class NavigationTest {
+  private static final int MAX_MENU_COMMANDS = 80;
+
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
   @Test
-  void everyActionIsInAMenuAndInThePaletteAtEveryLevel() {
+  void menusAreShortAndThePaletteFindsEveryAction() {
     lab.run(() -> {
       var actions = lab.window().actions();
       var search = new ActionSearch(actions);
@@ -36,14 +41,25 @@ class NavigationTest {
         assertThat(
                 ((MenuBar) lab.node("#menuBar"))
                     .getMenus().stream().flatMap(NavigationTest::leaves))
-            .containsExactlyInAnyOrderElementsOf(names);
+            .isSubsetOf(names)
+            .hasSizeLessThanOrEqualTo(MAX_MENU_COMMANDS);
       }
+      assertThat(actions.menus().stream().flatMap(NavigationTest::commands))
+          .containsExactlyInAnyOrderElementsOf(names);
       assertThat(results).allMatch(result -> search.find(result.title()).contains(result));
       var shortcuts =
           results.stream().flatMap(result -> result.action().shortcuts().stream()).toList();
       assertThat(shortcuts).extracting(Shortcut::command).contains(KeyCommand.values());
       assertThat(shortcuts).extracting(Shortcut::text).doesNotHaveDuplicates();
     });
+  }
+
+  private static Stream<String> commands(MenuEntry entry) {
+    return switch (entry) {
+      case Action action -> Stream.of(ActionMenus.item(action).getText());
+      case ActionGroup group -> group.entries().get().stream().flatMap(NavigationTest::commands);
+      case MenuEntry.Separator _ -> Stream.empty();
+    };
   }
 
   private static Stream<String> leaves(MenuItem item) {

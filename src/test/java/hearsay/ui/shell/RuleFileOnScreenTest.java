@@ -63,7 +63,7 @@ class RuleFileOnScreenTest {
             lab.onFx(
                 () -> List.of(lab.text("#rule"), lab.text("#ruleVerdict"), lab.stage().getTitle())))
         .allMatch(text -> text.startsWith("my_rule.py"));
-    for (var key : List.of("node.read", "name.consistency", "name.log", "rule.inject")) {
+    for (var key : List.of("node.read", "name.consistency", "log.with", "rule.inject")) {
       assertThat(lab.onFx(() -> new ActionSearch(lab.window().actions()).find(SHELL.text(key))))
           .as(key)
           .noneMatch(result -> CartCommandsOnScreenTest.isUnder(result, key));

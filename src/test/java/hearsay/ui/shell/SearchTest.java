@@ -9,9 +9,7 @@ import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.lesson.Lessons;
-import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionSearch;
-import hearsay.ui.shell.help.UnlistedActions;
 import java.util.List;
 import java.util.Map;
 import java.util.ResourceBundle;
@@ -171,12 +169,6 @@ class SearchTest {
   }
 
   private ActionSearch search() {
-    var search = new ActionSearch(lab.window().actions());
-    search.addMenus(
-        new UnlistedActions(
-                lab.viewModel(),
-                term -> Action.of("glossary." + term, () -> {}).withText(() -> term))
-            .groups());
-    return search;
+    return new ActionSearch(lab.window().actions());
   }
 }

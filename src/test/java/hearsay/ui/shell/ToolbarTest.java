@@ -91,7 +91,7 @@ class ToolbarTest {
   }
 
   @Test
-  void theSearchFindsEveryMenuItem() {
+  void menusHaveTwoLevelsAndTheSearchFindsEveryItem() {
     inEveryMode(mode -> {
       var menus = ((MenuBar) lab.node("#menuBar")).getMenus();
       var found =
@@ -99,7 +99,10 @@ class ToolbarTest {
               .find("").stream().map(it -> ActionMenus.item(it.action()).getText()).toList();
       assertThat(menus.stream().flatMap(ToolbarTest::leaves))
           .as(mode)
-          .containsExactlyInAnyOrderElementsOf(found);
+          .isSubsetOf(found);
+      assertThat(menus.stream().flatMap(ToolbarTest::submenus).flatMap(ToolbarTest::submenus))
+          .as("third level, %s", mode)
+          .isEmpty();
       assertThat(controls(lab.node("#bar"))).as(mode).allMatch(Node::isFocusTraversable);
     });
   }
@@ -347,6 +350,10 @@ class ToolbarTest {
   private static Stream<MenuItem> open(Menu menu) {
     Event.fireEvent(menu, new Event(Menu.ON_SHOWING));
     return menu.getItems().stream().filter(item -> !(item instanceof SeparatorMenuItem));
+  }
+
+  private static Stream<Menu> submenus(Menu menu) {
+    return open(menu).filter(Menu.class::isInstance).map(Menu.class::cast);
   }
 
   private static Stream<String> leaves(MenuItem item) {

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import javafx.scene.Scene;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Kind;
@@ -52,6 +53,9 @@ public final class NodeCard extends Region {
   private static final PseudoClass ALARM = PseudoClass.getPseudoClass("alarm");
 
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
+
+  /// The pseudo-class of a card in which the keyboard has put the focus, and not a click.
+  private static final PseudoClass KEYBOARD = PseudoClass.getPseudoClass("keyboard");
 
   /// Only opened cards load this style sheet, so that it costs the others nothing.
   private static final String OPENED_SHEET = "/hearsay/assets/styles/opened.css";
@@ -115,6 +119,12 @@ public final class NodeCard extends Region {
     }
     getChildren().addAll(highlight, timer, timeLeft, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
+    focusWithinProperty()
+        .flatMap(isWithin -> isWithin ? sceneProperty() : null)
+        .flatMap(Scene::focusOwnerProperty)
+        .flatMap(Node::focusVisibleProperty)
+        .orElse(false)
+        .subscribe(isVisible -> pseudoClassStateChanged(KEYBOARD, isVisible));
   }
 
   public String name() {

@@ -28,7 +28,7 @@ final class OpenedPart extends Region {
 
   private final PixelLayer pixels = new PixelLayer();
   private final Region words = new Region();
-  private final Button crash = Styles.styled(new Button(), "opened-button");
+  private final Button crash = Styles.styled(new Button(), "opened-button", "crash");
   private final Button addLogs = Styles.styled(new Button(), "opened-button");
   private final Button erase = Styles.styled(new Button(), "opened-button");
   private @Nullable NodePanel panel;

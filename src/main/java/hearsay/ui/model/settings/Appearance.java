@@ -142,16 +142,6 @@ public final class Appearance {
     return accent;
   }
 
-  /// Whether both the theme and the motion setting follow the operating system.
-  public boolean followsSystem() {
-    return chosenDark() == null && reducedMotion.chosen.get() == null;
-  }
-
-  public void followSystem() {
-    dark.chosen.set(null);
-    reducedMotion.chosen.set(null);
-  }
-
   /// Whether the user chose dark mode; null if the theme follows the operating system.
   public @Nullable Boolean chosenDark() {
     return dark.chosen.get();

@@ -89,16 +89,9 @@ public record LabSettings(
 
   /// A window size in pixels, at least [#MIN_WIDTH] by [#MIN_HEIGHT].
   public record WindowSize(double width, double height) {
-    /// The tolerance for comparing window sizes, which may or may not include window decorations.
-    private static final double TOLERANCE = 60;
-
     public WindowSize {
       check(width >= MIN_WIDTH && width <= MAX_SIDE, "the window width is out of range");
       check(height >= MIN_HEIGHT && height <= MAX_SIDE, "the window height is out of range");
-    }
-
-    public boolean isCloseTo(WindowSize other) {
-      return Math.hypot(width - other.width, height - other.height) < TOLERANCE;
     }
   }
 

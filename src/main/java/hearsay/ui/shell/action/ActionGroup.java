@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// A menu or submenu.
+/// A menu, a submenu, or a category of the search.
 ///
 /// @param isDynamic whether the entries are generated from data, such as one for each node
 public record ActionGroup(
@@ -43,17 +43,13 @@ public record ActionGroup(
         id, text, () -> entries.get().stream().filter(applies).toList(), enabled, isDynamic);
   }
 
-  public ActionGroup followedBy(MenuEntry... more) {
-    return new ActionGroup(
-        id,
-        text,
-        () -> Stream.concat(entries.get().stream(), Stream.of(more)).toList(),
-        enabled,
-        isDynamic);
-  }
-
   public ActionGroup enabledIf(BooleanSupplier condition) {
     return new ActionGroup(id, text, entries, condition, isDynamic);
+  }
+
+  /// Returns the entries that this group shows as a menu.
+  List<? extends MenuEntry> listedEntries() {
+    return entries.get().stream().takeWhile(entry -> entry != SEARCH_ONLY).toList();
   }
 
   /// Returns the actions at any depth, except those in dynamic groups.

@@ -22,12 +22,12 @@ public final class ActionMenus {
     if (OperatingSystem.MAC.isCurrent()) {
       // Cocoa does not promise to show items that are added while a menu opens.
       menu.getItems()
-          .setAll(items(group.entries().get().stream().limit(MAX_INITIAL_ITEMS).toList()));
+          .setAll(items(group.listedEntries().stream().limit(MAX_INITIAL_ITEMS).toList()));
     }
     if (menu.getItems().isEmpty()) {
       menu.getItems().add(new MenuItem()); // JavaFX does not open an empty menu
     }
-    menu.setOnShowing(event -> menu.getItems().setAll(items(group.entries().get())));
+    menu.setOnShowing(event -> menu.getItems().setAll(items(group.listedEntries())));
     return menu;
   }
 
@@ -41,7 +41,7 @@ public final class ActionMenus {
           case Action action -> actionItem(action);
           case ActionGroup group -> {
             var menu = menu(group);
-            menu.setDisable(!group.enabled().getAsBoolean() || group.entries().get().isEmpty());
+            menu.setDisable(!group.enabled().getAsBoolean() || group.listedEntries().isEmpty());
             yield menu;
           }
           case MenuEntry.Separator _ -> new SeparatorMenuItem();

@@ -35,14 +35,10 @@ public final class ActionSearch {
   private final List<Result> all = new ArrayList<>();
 
   public ActionSearch(ActionList actions) {
-    addMenus(actions.menus());
+    actions.menus().forEach(menu -> collect(menu, menu.text().get(), "", "", true));
   }
 
-  public void addMenus(List<ActionGroup> menus) {
-    menus.forEach(menu -> collect(menu, menu.text().get(), "", "", true));
-  }
-
-  /// Adds results that are not in a menu.
+  /// Adds results that are not in the action list.
   public void addAll(List<Result> results) {
     all.addAll(results);
   }

@@ -89,12 +89,7 @@ final class PreferencesForm extends GridPane {
         isDefault);
     resetStartup.disableProperty().bind(isDefault);
     resetStartup.setOnAction(_ -> start.chosenProperty().set(LabSettings.DEFAULT.start()));
-    saveStartup.setOnAction(_ -> {
-      var size = windowSize.get();
-      if (!start.matchesCurrent(size)) {
-        start.toggle(size);
-      }
-    });
+    saveStartup.setOnAction(_ -> start.save(windowSize.get()));
   }
 
   private void select(ToggleGroup group, String value) {

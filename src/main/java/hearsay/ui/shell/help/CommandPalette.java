@@ -71,12 +71,11 @@ public final class CommandPalette extends StackPane {
         .ifPresent(palette -> ((CommandPalette) palette).close());
   }
 
-  public static void search(Scene scene, ActionList actions, UnlistedActions unlisted) {
+  public static void search(Scene scene, ActionList actions, LessonSearch course) {
     if (!isOpen(scene)) {
       var search = new ActionSearch(actions);
-      search.addMenus(unlisted.groups());
       var palette = new CommandPalette(scene, TEXTS.get("palette"));
-      unlisted.load(results -> {
+      course.load(results -> {
         search.addAll(results);
         palette.listAgain(search);
       });

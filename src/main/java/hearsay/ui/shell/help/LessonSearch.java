@@ -1,5 +1,7 @@
 package hearsay.ui.shell.help;
 
+import hearsay.ui.model.RunCommands;
+import hearsay.ui.model.lesson.LectureScene;
 import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.teach.course.Course;
@@ -12,25 +14,33 @@ import hearsay.ui.shell.action.ActionSearch.Result;
 import java.util.List;
 import java.util.function.Consumer;
 
-/// The topics and lessons of the course as search results.
-final class LessonSearch {
+/// The topics, scenes and lessons of the course as search results.
+public record LessonSearch(Lessons lessons, RunCommands run) {
   private static final Texts TEXTS = Texts.of(LessonSearch.class);
   private static final Texts SEARCH = Texts.of(LessonSearch.class, "search");
 
-  private LessonSearch() {}
-
-  static List<Result> topics(Lessons lessons) {
-    return Course.TOPICS.stream().map(each -> result(each, lessons)).toList();
+  /// Passes the topics, scenes and lessons to `found`, each once they have been read. The lessons
+  /// are read last, when the search is on the screen.
+  void load(Consumer<List<Result>> found) {
+    var contents = lessons.contents();
+    found.accept(Course.TOPICS.stream().map(this::result).toList());
+    contents.loadScenes(scenes -> {
+      found.accept(scenes.stream().filter(LectureScene::hasConcept).map(this::result).toList());
+      contents.loadLessons(all -> found.accept(all.stream().map(this::result).toList()));
+    });
   }
 
-  /// Passes the lessons to `found` once they have been read.
-  static void load(Lessons lessons, Consumer<List<Result>> found) {
-    lessons
-        .contents()
-        .loadLessons(all -> found.accept(all.stream().map(each -> result(each, lessons)).toList()));
+  private Result result(LectureScene scene) {
+    return new Result(
+        Action.named(scene.concept(), () -> run.present(scene.lecture(), scene.index()))
+            .enabledIf(lessons::areOffered),
+        TEXTS.get("menu.course"),
+        SEARCH.get("scene", scene.concept(), scene.title()),
+        scene.title(),
+        "");
   }
 
-  private static Result result(CourseTopic topic, Lessons lessons) {
+  private Result result(CourseTopic topic) {
     return new Result(
         Action.named(topic.title(), () -> open(topic, lessons.study()))
             .enabledIf(lessons::areOffered),
@@ -47,7 +57,7 @@ final class LessonSearch {
     study.open(topic, open.orElse(CourseTopic.Part.WATCH));
   }
 
-  private static Result result(Lesson lesson, Lessons lessons) {
+  private Result result(Lesson lesson) {
     var id = lesson.id();
     var title = lessons.text(lesson.title());
     return new Result(

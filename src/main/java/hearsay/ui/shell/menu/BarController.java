@@ -102,10 +102,10 @@ public final class BarController {
     bind(healAll, actions.get("name.healAll"));
     bind(addNode, actions.get("nodes.more"));
     bind(stageGraph, alsoInBoth(actions.get("stage.graph")));
-    bind(stageDiagram, alsoInBoth(actions.get("stage.diagram")));
+    bind(stageDiagram, alsoInBoth(shortened("stage.diagram")));
     bind(stageInside, actions.get("stage.inside"));
     bind(lessons, actions.get("command.lessons"));
-    bind(startOver, actions.get("name.startOver"));
+    bind(startOver, shortened("name.startOver"));
     bind(commands, actions.get("palette"));
     var presenting = lab.appearance().presenting();
     var present = actions.get("name.projector");
@@ -131,6 +131,11 @@ public final class BarController {
             lab.setupProperty())
         .forEach(input -> input.subscribe(() -> changeParts(fit)));
     lab.pulses().addStill(moment -> refresh());
+  }
+
+  /// Returns an action without the longer text that it has in its menu.
+  private Action shortened(String id) {
+    return actions.get(id).withText(() -> TEXTS.get(id));
   }
 
   /// The graph and the diagram together have no segment, and select both of theirs.

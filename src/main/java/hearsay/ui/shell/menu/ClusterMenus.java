@@ -1,5 +1,6 @@
 package hearsay.ui.shell.menu;
 
+import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.ProcessNames;
@@ -44,38 +45,55 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   /// The entries that need a built-in counter.
   private static final Set<String> COUNTER_ONLY =
-      Set.of("node.read", "name.consistency", "advanced");
+      Set.of("node.read", "name.consistency", "log.with", "rule.inject", "discovery.stop", "view.scale");
 
   ActionGroup menu() {
     var updates = new UpdateActions(lab, this);
+    var isLogged = lab.choice().loggedProperty();
     return ActionGroup.of(
             "menu.cluster",
-            ActionGroup.varying("updates", updates::entries).keeping(this::applies),
-            SEPARATOR,
             Action.of("nodes.more", lab.choice().shape()::addOne).enabledIf(allows(Control.NODES)),
-            nodes(),
+            Action.of("nodes.other", this::askForNodeCount).enabledIf(allows(Control.NODES)),
             perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::crash)
                 .enabledIf(allows(Control.CRASH)),
             perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
                 .enabledIf(allows(Control.CRASH)),
-            perNode("node.erase", it -> lab.nodes().canErase(it.name()), lab.nodes()::erase)
-                .enabledIf(allows(Control.CRASH)),
-            renames(),
+            updates.concurrent(),
             SEPARATOR,
-            ActionGroup.dynamic("name.rule", this::rules).enabledIf(this::canChooseRule),
+            ActionGroup.dynamic("menu.rule", this::rules).enabledIf(this::canChooseRule),
             ActionGroup.dynamic("name.consistency", this::consistencyLevels)
                 .enabledIf(this::canChooseConsistency),
             ActionGroup.dynamic("name.order", this::orders).enabledIf(this::canChooseRule),
+            Action.of("log.with", () -> lab.choice().askForLog(!isLogged.get()))
+                .checkedIf(isLogged::get)
+                .enabledIf(allows(Control.EVERYTHING)),
             comparison(),
-            advanced(),
             SEPARATOR,
             Action.of("name.startOver", lab.run()::startOver)
+                .withText(() -> TEXTS.get("menu.startOver"))
                 .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
             Action.of("name.newRace", lab.races()::startNew)
                 .enabledIf(allows(Control.EVERYTHING))
                 .enabledIf(() -> lab.snapshotProperty().get().rounds().isOn()),
             Action.of("name.resetAll", lab.run()::resetAll)
-                .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()))
+                .withText(() -> TEXTS.get("menu.resetAll"))
+                .enabledIf(() -> lab.gate().progressProperty().get().isEmpty()),
+            SEARCH_ONLY,
+            ActionGroup.varying("updates", updates::entries).keeping(this::applies),
+            ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(allows(Control.NODES)),
+            perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove)
+                .enabledIf(allows(Control.NODES)),
+            perNode("node.erase", it -> lab.nodes().canErase(it.name()), lab.nodes()::erase)
+                .enabledIf(allows(Control.CRASH)),
+            ActionGroup.dynamic(
+                    "node.clock",
+                    () -> sortedNodes(NodeSnapshot::isRunning).map(this::clock).toList())
+                .enabledIf(allows(NodeCommands.CLOCK_CONTROL)),
+            round(),
+            renames(),
+            ActionGroup.dynamic("rule.inject", this::bugs).enabledIf(this::canChooseRule),
+            discovery(),
+            Action.of("view.scale", scale::open))
         .keeping(this::applies);
   }
 
@@ -84,32 +102,13 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
         .enabledIf(this::canAct);
   }
 
-  private ActionGroup advanced() {
-    return ActionGroup.of(
-        "advanced",
-        ActionGroup.dynamic("name.log", this::storage).enabledIf(allows(Control.EVERYTHING)),
-        ActionGroup.dynamic("rule.inject", this::bugs).enabledIf(this::canChooseRule),
-        Action.of("discovery.stop", lab.discovery()::toggleDiscovery)
-            .withText(() ->
-                lab.snapshotProperty().get().isDiscoveryDown()
-                    ? TEXTS.get("discovery.start")
-                    : TEXTS.get("discovery.stop"))
-            .enabledIf(allows(Control.EVERYTHING)),
-        Action.of("view.scale", scale::open));
-  }
-
-  private ActionGroup nodes() {
-    return ActionGroup.of(
-            "nodes",
-            ActionGroup.dynamic("nodes.count", this::nodeCounts).enabledIf(allows(Control.NODES)),
-            perNode("node.remove", node -> !node.isExternal(), lab.nodes()::askToRemove)
-                .enabledIf(allows(Control.NODES)),
-            ActionGroup.dynamic(
-                    "node.clock",
-                    () -> sortedNodes(NodeSnapshot::isRunning).map(this::clock).toList())
-                .enabledIf(allows(NodeCommands.CLOCK_CONTROL)),
-            round())
-        .keeping(this::applies);
+  private Action discovery() {
+    return Action.of("discovery.stop", lab.discovery()::toggleDiscovery)
+        .withText(() ->
+            lab.snapshotProperty().get().isDiscoveryDown()
+                ? TEXTS.get("discovery.start")
+                : TEXTS.get("discovery.stop"))
+        .enabledIf(allows(Control.EVERYTHING));
   }
 
   private Action round() {
@@ -272,15 +271,13 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   private List<Action> nodeCounts() {
     var shape = lab.choice().shape();
     var allowed = NODE_COUNTS.stream().filter(count -> count <= shape.maxNodes()).toList();
-    var counts =
-        new ArrayList<>(
-            Action.choices(
-                allowed, shape.nodesProperty().get(), Object::toString, shape::setNodes));
+    return Action.choices(allowed, shape.nodesProperty().get(), Object::toString, shape::setNodes);
+  }
+
+  private void askForNodeCount() {
+    var shape = lab.choice().shape();
     var prompt = TEXTS.get("nodes.allowed", "" + shape.maxNodes());
-    counts.add(
-        Action.of(
-            "nodes.other", () -> CommandPalette.ask(stage.getScene(), prompt, shape::setNodes)));
-    return counts;
+    CommandPalette.ask(stage.getScene(), prompt, shape::setNodes);
   }
 
   List<MenuEntry> rules() {
@@ -307,10 +304,18 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   private List<Action> bugs() {
     var choice = lab.choice();
     var bug = choice.bugProperty().get();
-    var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE)));
-    return isSetupHidden()
-        ? List.of()
-        : Action.choices(bugs, bug, InjectedBugText::name, choice::askFor);
+    var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE, InjectedBug.AMNESIA)));
+    var actions = Action.choices(bugs, bug, InjectedBugText::name, choice::askFor);
+    return isSetupHidden() ? List.of() : Stream.concat(actions.stream(), Stream.of(amnesia())).toList();
+  }
+
+  /// Unlike the other bugs, amnesia can be switched on and off without starting over.
+  private Action amnesia() {
+    var obstacle = lab.amnesia().obstacleProperty().get();
+    var text = TEXTS.get("amnesia") + (obstacle.isEmpty() ? "" : " (" + obstacle + ")");
+    return Action.named(text, lab.amnesia()::toggle)
+        .checkedIf(lab.amnesia().onProperty()::get)
+        .enabledIf(obstacle::isEmpty);
   }
 
   private List<MenuEntry> ruleFileEntries() {
@@ -325,7 +330,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   }
 
   /// A preset or kiosk that hides the File menu must not let visitors run files from here.
-  Action openRule() {
+  private Action openRule() {
     return Action.of("file.rule", () -> files.chooseRule(stage).ifPresent(lab.rules()::askToOpen))
         .enabledIf(() -> lab.engine().can(Capability.RULES))
         .enabledIf(() -> isUnlocked(Control.EVERYTHING) && !isSetupHidden())
@@ -350,20 +355,5 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     } else {
       lab.choice().askFor(lab.choice().ruleProperty().get());
     }
-  }
-
-  private List<MenuEntry> storage() {
-    var choice = lab.choice();
-    var isLogged = choice.loggedProperty().get();
-    var obstacle = lab.amnesia().obstacleProperty().get();
-    var amnesia =
-        TEXTS.get("amnesia") + (obstacle.isEmpty() || isSetupHidden() ? "" : " (" + obstacle + ")");
-    return List.of(
-        Action.of("log.without", () -> choice.askForLog(false)).checkedIf(() -> !isLogged),
-        Action.of("log.with", () -> choice.askForLog(true)).checkedIf(() -> isLogged),
-        SEPARATOR,
-        Action.named(amnesia, lab.amnesia()::toggle)
-            .checkedIf(lab.amnesia().onProperty()::get)
-            .enabledIf(() -> obstacle.isEmpty() && canChooseRule()));
   }
 }

@@ -15,7 +15,7 @@ import hearsay.ui.shell.action.MenuEntry;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The entries of *Compare side by side*: the races first, and the injected bugs in a submenu.
+/// The entries of *Compare side by side*: the races first. Only the search lists injected bugs.
 record ComparisonMenu(LabViewModel lab, ClusterMenus cluster) {
   private static final Texts TEXTS = Texts.of(ComparisonMenu.class);
 
@@ -46,6 +46,7 @@ record ComparisonMenu(LabViewModel lab, ClusterMenus cluster) {
       (addsBug ? bugs : entries).add(action(label, () -> choice.askFor(variant)));
     }
     if (!bugs.isEmpty()) {
+      entries.add(MenuEntry.SEARCH_ONLY);
       entries.add(ActionGroup.dynamic("twin.bugs", () -> bugs));
     }
     return List.copyOf(entries);

@@ -1,6 +1,6 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -35,7 +35,7 @@ final class ConsistencyMenu {
     return List.of(
         preset("consistency.eventual", Consistency.EVENTUAL),
         preset("consistency.majority", Consistency.MAJORITY),
-        SEPARATOR,
+        SEARCH_ONLY, // the toolbar's drop-down shows the rest too
         levels(
             "consistency.write",
             level -> new Consistency(level, current.read()),

@@ -1,5 +1,6 @@
 package hearsay.ui.shell.menu;
 
+import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
@@ -92,7 +93,7 @@ public final class FileMenu {
     return !presentation.hides(Concealed.RESULTS);
   }
 
-  ActionGroup menu(Window owner, Action openRule) {
+  ActionGroup menu(Window owner) {
     var saveKey = Shortcut.control(KeyCode.S);
     BooleanSupplier hasRecording = () -> !sessions.recordingProperty().get().isEmpty();
     return ActionGroup.of(
@@ -108,18 +109,15 @@ public final class FileMenu {
         Action.of("file.save_story_as", () -> stories.saveAs(saveDialogs(owner))),
         Action.of("file.save", () -> save(owner)).withKeys(saveKey.withShift(true)),
         ActionGroup.dynamic("export", () -> exports(owner).entries()),
-        ActionGroup.of(
-            "advanced",
-            openRule,
-            Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
-            Action.toggle("picture.caption", includeCaption)),
-        SEPARATOR,
-        Action.of("file.close", sessions::close).enabledIf(hasRecording),
         SEPARATOR,
         Action.of(
                 "file.quit",
                 () -> owner.fireEvent(new WindowEvent(owner, WindowEvent.WINDOW_CLOSE_REQUEST)))
-            .withKeys(Shortcut.control(KeyCode.Q)));
+            .withKeys(Shortcut.control(KeyCode.Q)),
+        SEARCH_ONLY,
+        Action.of("file.close", sessions::close).enabledIf(hasRecording),
+        Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
+        Action.toggle("picture.caption", includeCaption));
   }
 
   private List<MenuEntry> recentFiles(List<Path> files) {

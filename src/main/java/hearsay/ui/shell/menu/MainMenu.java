@@ -1,5 +1,9 @@
 package hearsay.ui.shell.menu;
 
+import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
+import hearsay.teach.practice.Topic;
+import hearsay.story.BundledLecture;
+import hearsay.ui.shell.help.LessonSearch;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.ui.control.Clipboards;
@@ -14,7 +18,6 @@ import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.dialog.Dialogs;
 import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.Overlays;
-import hearsay.ui.shell.help.UnlistedActions;
 import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
 import java.util.List;
@@ -28,6 +31,10 @@ import javafx.stage.Stage;
 
 /// Assembles the [ActionList] of the main window, and defines the Edit, Course and Help menus.
 public final class MainMenu {
+  /// The parts of a node that no command shows, so that the search leads to the glossary.
+  private static final List<String> TERMS =
+      List.of("contract", "event_loop", "mailbox", "transport");
+
   private final LabViewModel lab;
   private final Stage stage;
   private final Dialogs dialogs;
@@ -47,16 +54,12 @@ public final class MainMenu {
     actions =
         new ActionList(
             List.of(
-                files.menu(stage, cluster.openRule()),
+                files.menu(stage),
                 edit(projection),
                 cluster.menu(),
                 new NetworkMenu(lab, cluster, panes, overlays, stage).menu(),
                 view.menu(
-                    new StageMenu(lab).menu().keeping(cluster::applies),
-                    panes.panes(),
-                    panes
-                        .history()
-                        .followedBy(SEPARATOR, panes.addBookmark(), files.copyLinkAction(stage))),
+                    new StageMenu(lab), panes.panes(), panes.history(files.copyLinkAction(stage))),
                 lessons(),
                 help(overlays)));
   }
@@ -85,13 +88,13 @@ public final class MainMenu {
                 Shortcut.control(KeyCode.Y),
                 undoKey.withShift(true)),
         SEPARATOR,
-        Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)),
         Action.of("story.edit", this::editStory)
             .withKeys(Shortcut.control(KeyCode.E))
             .enabledIf(lab.editor()::isAvailable),
-        SEPARATOR,
         Action.of("edit.preferences", () -> dialogs.showPreferences(projection::windowSize))
-            .withKeys(Shortcut.control(KeyCode.COMMA)));
+            .withKeys(Shortcut.control(KeyCode.COMMA)),
+        SEARCH_ONLY,
+        Action.of("story.copy", () -> lab.storyPlayer().copy(Clipboards::copy)));
   }
 
   private ActionGroup lessons() {
@@ -102,14 +105,30 @@ public final class MainMenu {
             Action.of(KeyCommand.LESSONS, this::toggleLessons)
                 .enabledIf(lessons::areOffered)
                 .checkedIf(() -> !(lessons.viewProperty().get() instanceof Lessons.View.Closed)),
+            ActionGroup.dynamic("lectures", this::lectures).enabledIf(lessons::areOffered),
+            Action.of(KeyCommand.NOTES, lab.notes()::toggle)
+                .checkedIf(lab.notes().shownProperty()::get),
+            SEPARATOR,
             Action.of("lessons.next", lessons.study()::proceed).enabledIf(lessons::areOffered),
             restart,
+            Action.of("lessons.practice", () -> lessons.practice().open()).enabledIf(lessons::areOffered),
             Action.of("lessons.progress", this::saveProgress).enabledIf(lessons::areOffered),
+            SEARCH_ONLY,
             Action.of("lessons.forget", lessons.study()::askToForget),
-            SEPARATOR,
-            Action.of(KeyCommand.NOTES, lab.notes()::toggle)
-                .checkedIf(lab.notes().shownProperty()::get))
+            ActionGroup.dynamic("lessons.practice", this::problems).enabledIf(lessons::areOffered))
         .keeping(entry -> !entry.equals(restart) || restart.isEnabled());
+  }
+
+  private List<Action> lectures() {
+    return Stream.of(BundledLecture.values())
+        .map(it -> Action.of("lectures." + it.id(), () -> lab.run().present(it, 0)).withText(it::title))
+        .toList();
+  }
+
+  private List<Action> problems() {
+    return Stream.of(Topic.values())
+        .map(it -> Action.named(it.title(), () -> lab.lessons().practice().open(it)))
+        .toList();
   }
 
   /// The course panel asks for the student's name.
@@ -148,13 +167,15 @@ public final class MainMenu {
                 () -> {
                   overlays.closeTopmost();
                   CommandPalette.search(
-                      stage.getScene(), actions(), new UnlistedActions(lab, dialogs::lookUp));
+                      stage.getScene(), actions(), new LessonSearch(lab.lessons(), lab.run()));
                 })
             .withKeys(Shortcut.control(KeyCode.K), Shortcut.control(KeyCode.P).withShift(true)),
         Action.of("help.title", () -> overlays.helpShownProperty().set(true))
             .withKeys(Shortcut.of(KeyCode.F1)),
         Action.of("help.glossary", dialogs::showGlossary),
         SEPARATOR,
-        Action.of("help.version", dialogs::showAbout));
+        Action.of("help.version", dialogs::showAbout),
+        SEARCH_ONLY,
+        ActionGroup.dynamic("help.glossary", () -> TERMS.stream().map(dialogs::lookUp).toList()));
   }
 }

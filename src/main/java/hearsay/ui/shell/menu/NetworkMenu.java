@@ -1,5 +1,8 @@
 package hearsay.ui.shell.menu;
 
+import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
+import java.util.Optional;
+import hearsay.ui.model.selection.Selection;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.cluster.settings.Capability;
@@ -29,7 +32,7 @@ import javafx.stage.Stage;
 /// The actions of the Network menu: message delivery, partitions, links, topology and gossip.
 record NetworkMenu(
     LabViewModel lab, ClusterMenus cluster, PaneActions panes, Overlays overlays, Stage stage) {
-  /// The most links that a submenu lists, which is a full mesh of ten nodes.
+  /// The most links that the search lists for one command, which is a full mesh of ten nodes.
   private static final int MAX_LINKS = 45;
 
   private static final List<Long> DELAYS_NANOS =
@@ -47,6 +50,21 @@ record NetworkMenu(
     var faultsTab = panes.rightTab("network.faults", PaneActions.FAULTS_TAB);
     return ActionGroup.of(
         "menu.network",
+        Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),
+        Action.of("name.healAll", links::healAll)
+            .enabledIf(cluster.allows(Control.HEAL))
+            .enabledIf(() -> links.somethingToHealProperty().get() || twinHasCuts.get()),
+        faultsTab.enabledIf(() -> cluster.can(Capability.FAULTS)),
+        Action.of("delivery.manual", lab.delivery()::toggle)
+            .checkedIf(() -> lab.snapshotProperty().get().waitsForUser())
+            .enabledIf(() -> lab.delivery().refusal().isEmpty()),
+        SEPARATOR,
+        ActionGroup.dynamic("name.topology", this::topologies)
+            .enabledIf(
+                () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
+        Action.of("network.gossip", () -> lab.panes().gossipProperty().set(true))
+            .enabledIf(() -> lab.engine().can(Capability.GOSSIP)),
+        SEARCH_ONLY,
         Action.of(KeyCommand.PAUSE, this::togglePause).checkedIf(pace.pausedProperty()::get),
         ActionGroup.dynamic(
                 "name.pace",
@@ -54,29 +72,26 @@ record NetworkMenu(
                     Action.choices(
                         DELAYS_NANOS, pace.hopNanos(), PaceScale::text, pace::setHopNanos))
             .enabledIf(cluster::canSetDelay),
-        Action.of("delivery.manual", lab.delivery()::toggle)
-            .checkedIf(() -> lab.snapshotProperty().get().waitsForUser())
-            .enabledIf(() -> lab.delivery().refusal().isEmpty()),
-        SEPARATOR,
-        ActionGroup.of(
-            "name.partition",
-            Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),
-            ActionGroup.dynamic("partition.split", this::partitions).enabledIf(partitions),
-            cluster.perNode("isolate", node -> true, links::isolate).enabledIf(partitions)),
-        linkMenu(),
-        Action.of("name.healAll", links::healAll)
-            .enabledIf(cluster.allows(Control.HEAL))
-            .enabledIf(() -> links.somethingToHealProperty().get() || twinHasCuts.get()),
-        SEPARATOR,
-        ActionGroup.dynamic("name.topology", this::topologies)
-            .enabledIf(
-                () -> cluster.can(Capability.TOPOLOGY) && cluster.isUnlocked(Control.EVERYTHING)),
-        Action.of("network.gossip", () -> lab.panes().gossipProperty().set(true))
-            .enabledIf(() -> lab.engine().can(Capability.GOSSIP)),
-        faultsTab.enabledIf(() -> cluster.can(Capability.FAULTS)));
+        ActionGroup.dynamic("name.partition", this::partitions).enabledIf(partitions),
+        cluster.perNode("isolate", node -> true, links::isolate).enabledIf(partitions),
+        linkGroup(),
+        sockets());
   }
 
-  private ActionGroup linkMenu() {
+  private Action sockets() {
+    return Action.of("sockets", () -> connectedNode().ifPresent(lab.selection()::inspect))
+        .enabledIf(() -> !lab.presentation().hides(Concealed.SETUP) && connectedNode().isPresent());
+  }
+
+  private Optional<Selection> connectedNode() {
+    return lab.snapshotProperty().get().links().values().stream()
+        .filter(it -> it.openSockets() > 0)
+        .map(it -> it.link().from())
+        .min(NodeNames.ORDER)
+        .map(Selection.Node::new);
+  }
+
+  private ActionGroup linkGroup() {
     var links = lab.links();
     BooleanSupplier blocks =
         () -> cluster.can(Capability.FAULTS) && cluster.isUnlocked(Control.PARTITION);
@@ -87,7 +102,6 @@ record NetworkMenu(
                 "link.cut.direction", () -> linkActions(false, true, links::toggleDirection))
             .enabledIf(() -> cluster.can(Capability.FAULTS) && cluster.isUnlocked(Control.CUT)),
         perLink("link.heal", true, link -> links.heal(Set.of(link, link.reversed()))),
-        SEPARATOR,
         cluster.perNode("node.mute", NodeSnapshot::isRunning, links::mute).enabledIf(blocks),
         cluster.perNode("node.deafen", NodeSnapshot::isRunning, links::deafen).enabledIf(blocks));
   }

@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.Concealed;
@@ -23,24 +22,24 @@ record PaneActions(LabViewModel lab, Stage stage) {
         "view.panes",
         toggle(KeyCommand.INSPECTOR, panes.rightVisible()::get, panes::toggleRight),
         toggle(KeyCommand.TIMELINE, panes.bottomProperty()::get, panes::toggleBottom),
-        SEPARATOR,
         bottomTab("tab.values", 1),
         bottomTab("tab.traffic", 2),
         bottomTab("tab.events", 3));
   }
 
-  ActionGroup history() {
+  ActionGroup history(Action copyLink) {
     var timeline = lab.timeline();
     return ActionGroup.of(
         "view.history",
         Action.of(KeyCommand.START, inHistory(timeline::toStart)),
         Action.of(KeyCommand.LIVE, timeline::backToLive).enabledIf(() -> !timeline.isLive()),
         Action.of(KeyCommand.FLIP, timeline::toggleLive).enabledIf(this::hasPanes),
-        SEPARATOR,
         Action.of("bookmark.previous", inHistory(() -> timeline.toBookmark(false)))
             .withKeys(Shortcut.control(KeyCode.PAGE_UP)),
         Action.of("bookmark.next", inHistory(() -> timeline.toBookmark(true)))
-            .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)));
+            .withKeys(Shortcut.control(KeyCode.PAGE_DOWN)),
+        addBookmark(),
+        copyLink);
   }
 
   /// Keeps the detail level, because the panes show the future. History is closed while a lesson
@@ -53,7 +52,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
     };
   }
 
-  Action addBookmark() {
+  private Action addBookmark() {
     return Action.of(
         KeyCommand.BOOKMARK,
         withPanes(() -> {

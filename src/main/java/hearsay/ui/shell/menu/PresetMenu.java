@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.model.Presets;
@@ -17,7 +16,7 @@ import javafx.stage.FileChooser;
 import javafx.stage.FileChooser.ExtensionFilter;
 import javafx.stage.Stage;
 
-/// The menu that opens and saves window presets and hides toolbar buttons. JavaFX thread only.
+/// The actions that open and save window presets and hide toolbar buttons. JavaFX thread only.
 record PresetMenu(StartChoice start, Appearance appearance, Stage stage) {
   private static final Texts TEXTS = Texts.of(PresetMenu.class);
 
@@ -26,9 +25,6 @@ record PresetMenu(StartChoice start, Appearance appearance, Stage stage) {
     var entries = new ArrayList<MenuEntry>();
     for (var known : presets.known()) {
       entries.add(Action.named(Presets.name(known), () -> presets.open(known)));
-    }
-    if (!entries.isEmpty()) {
-      entries.add(SEPARATOR);
     }
     entries.add(ActionGroup.dynamic("preset.buttons", this::buttons));
     entries.add(Action.of("preset.save", this::save));

@@ -1,6 +1,6 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
+import hearsay.base.text.Texts;
 
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.message.Caption;
@@ -13,17 +13,15 @@ import java.util.Locale;
 
 /// The actions that choose what the stage shows.
 record StageMenu(LabViewModel lab) {
-  ActionGroup menu() {
+  private static final Texts TEXTS = Texts.of(StageMenu.class);
+
+  /// The actions other than the choice of a view.
+  ActionGroup options() {
     var positions = lab.positions();
     return ActionGroup.of(
         "name.stage",
-        choice(StageView.GRAPH),
-        choice(StageView.BOTH),
-        choice(StageView.DIAGRAM),
-        choice(StageView.INSIDE),
         Action.of(KeyCommand.WHOLE, this::showNext).enabledIf(this::allowsOtherViews),
         toggleInside(),
-        SEPARATOR,
         Action.toggle("view.all_messages", lab.appearance().allMessagesProperty()),
         Action.toggle("view.tree", lab.selection().treeShownProperty()),
         Action.of("view.arrange", positions::clear)
@@ -31,7 +29,11 @@ record StageMenu(LabViewModel lab) {
             .enabledIf(() -> !positions.isEmpty()));
   }
 
-  private Action choice(StageView view) {
+  Action diagram() {
+    return choice(StageView.DIAGRAM).withText(() -> TEXTS.get("menu.diagram"));
+  }
+
+  Action choice(StageView view) {
     var shown = lab.appearance().stageProperty();
     return Action.of("stage." + view.name().toLowerCase(Locale.ROOT), () -> shown.set(view))
         .checkedIf(() -> shown.get() == view)

@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
@@ -36,14 +35,8 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
   List<MenuEntry> entries() {
     var operations = lab.operations();
     var entries = new ArrayList<MenuEntry>(updates(new Mode(operations::operate, Shortcut::of)));
-    entries.add(
-        Action.of(
-                "name.concurrent",
-                () -> operations.updateConcurrently(lab.partitions().leftToRight()))
-            .enabledIf(cluster.allows(Control.PLUS_MINUS)));
     entries.add(queue());
     entries.add(nextItem());
-    entries.add(SEPARATOR);
     entries.add(
         cluster
             .perNode("node.read", NodeSnapshot::isRunning, lab.nodes()::read)
@@ -54,6 +47,13 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
             .perNode("node.trace", node -> true, this::traceLatest)
             .enabledIf(lab.selection()::canAnalyse));
     return entries;
+  }
+
+  Action concurrent() {
+    return Action.of(
+            "name.concurrent",
+            () -> lab.operations().updateConcurrently(lab.partitions().leftToRight()))
+        .enabledIf(cluster.allows(Control.PLUS_MINUS));
   }
 
   private List<ActionGroup> updates(Mode mode) {
@@ -115,7 +115,6 @@ record UpdateActions(LabViewModel lab, ClusterMenus cluster) {
     }
     entries.addAll(
         List.of(
-            SEPARATOR,
             Action.of("queue.apply", operations::fireArmed)
                 .withKeys(Shortcut.of(KeyCode.ENTER))
                 .enabledIf(hasQueued),

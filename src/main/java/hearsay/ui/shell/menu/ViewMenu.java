@@ -1,5 +1,7 @@
 package hearsay.ui.shell.menu;
 
+import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
+import hearsay.ui.model.settings.StageView;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.platform.OperatingSystem;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 import javafx.scene.input.KeyCode;
 import javafx.stage.Stage;
 
-/// The actions of the View menu: detail level, appearance, language and presenter tools.
+/// The actions of the View menu: stage, detail level, appearance, language and presenter tools.
 record ViewMenu(
     Appearance appearance,
     StartChoice start,
@@ -32,17 +34,33 @@ record ViewMenu(
     Projection projection) {
   private static final Texts TEXTS = Texts.of(ViewMenu.class);
 
-  ActionGroup menu(ActionGroup stageMenu, ActionGroup panes, ActionGroup history) {
+  ActionGroup menu(StageMenu views, ActionGroup panes, ActionGroup history) {
     return ActionGroup.of(
         "menu.view",
-        stageMenu,
+        views.choice(StageView.GRAPH),
+        views.diagram(),
+        views.choice(StageView.BOTH),
+        views.choice(StageView.INSIDE),
+        SEPARATOR,
         details(),
+        present(),
+        Action.of(KeyCommand.PEN, pen::toggle).checkedIf(pen.writingProperty()::get),
+        SEPARATOR,
+        Action.toggle("view.dark", appearance.darkProperty()),
+        ActionGroup.dynamic("language", this::languages),
+        SEARCH_ONLY,
+        views.options(),
         panes,
         history,
-        SEPARATOR,
-        present(),
         presenterTools(),
-        appearanceMenu());
+        Action.of("text.larger", appearance::zoomIn)
+            .withKeys(control(KeyCode.PLUS, KeyCode.ADD, KeyCode.EQUALS)),
+        Action.of("text.smaller", appearance::zoomOut)
+            .withKeys(control(KeyCode.MINUS, KeyCode.SUBTRACT)),
+        Action.of("text.reset", appearance::resetZoom)
+            .withKeys(control(KeyCode.DIGIT0, KeyCode.NUMPAD0)),
+        ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries),
+        Action.of("view.first", this::resetToDefaults));
   }
 
   /// On a Mac, F5 needs the Fn key, so the letter is the one displayed.
@@ -71,41 +89,13 @@ record ViewMenu(
         Action.of("present.swap", projection::swap)
             .withKeys(Shortcut.control(KeyCode.D))
             .enabledIf(projection::canSwap),
-        Action.of(KeyCommand.PEN, pen::toggle).checkedIf(pen.writingProperty()::get),
         Action.of(KeyCommand.PEN_COLOUR, pen::changeColour).enabledIf(pen.writingProperty()::get),
         Action.of(KeyCommand.POINTER, pen::togglePointer).checkedIf(pen.pointingProperty()::get),
-        Action.toggle("class.keys", appearance.keysShownProperty()),
         Action.of(KeyCommand.BLANK, () -> overlays.blankProperty().set(true)));
-  }
-
-  private ActionGroup appearanceMenu() {
-    return ActionGroup.of(
-        "view.appearance",
-        Action.toggle("view.dark", appearance.darkProperty()),
-        Action.toggle("view.calm", appearance.reducedMotionProperty()),
-        Action.of("view.system", appearance::followSystem).checkedIf(appearance::followsSystem),
-        SEPARATOR,
-        Action.of("text.larger", appearance::zoomIn)
-            .withKeys(control(KeyCode.PLUS, KeyCode.ADD, KeyCode.EQUALS)),
-        Action.of("text.smaller", appearance::zoomOut)
-            .withKeys(control(KeyCode.MINUS, KeyCode.SUBTRACT)),
-        Action.of("text.reset", appearance::resetZoom)
-            .withKeys(control(KeyCode.DIGIT0, KeyCode.NUMPAD0)),
-        SEPARATOR,
-        ActionGroup.dynamic("language", this::languages),
-        ActionGroup.dynamic("presets", new PresetMenu(start, appearance, stage)::entries),
-        Action.of("view.keep", () -> start.toggle(size()))
-            .checkedIf(() -> start.matchesCurrent(size()) && !startsWithDefaults())
-            .enabledIf(() -> !start.matchesCurrent(size()) || !startsWithDefaults()),
-        Action.of("view.first", this::resetToDefaults));
   }
 
   private static Shortcut[] control(KeyCode... keys) {
     return Stream.of(keys).map(Shortcut::control).toArray(Shortcut[]::new);
-  }
-
-  private boolean startsWithDefaults() {
-    return start.chosenProperty().get().equals(LabSettings.DEFAULT.start());
   }
 
   /// Lists each language by its native name, so that users can always recognize their own.
@@ -121,10 +111,6 @@ record ViewMenu(
 
   private static String language(String tag) {
     return tag.isEmpty() ? TEXTS.get("language.system") : Language.name(Locale.forLanguageTag(tag));
-  }
-
-  private LabSettings.WindowSize size() {
-    return projection.windowSize();
   }
 
   private void resetToDefaults() {

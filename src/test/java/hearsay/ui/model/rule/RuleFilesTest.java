@@ -192,7 +192,7 @@ class RuleFilesTest {
     assertThat(incrementN1()).isEqualTo(200);
     assertThat(model.cluster()).isNotSameAs(first);
 
-    model.start().toggle(LabSettings.DEFAULT.start().size());
+    model.start().save(LabSettings.DEFAULT.start().size());
     assertThat(model.settings().start().cluster().rule()).isEqualTo(Rule.VERSIONED);
     assertThat(model.activity().recentFiles()).isEmpty();
     var preset = directory.resolve("class.preset");

@@ -23,7 +23,7 @@ class AppearanceTest {
     assertThat(looks.darkProperty().get()).isFalse();
     assertThat(looks.reducedMotionProperty().get()).isFalse();
 
-    looks.followSystem();
+    looks.chosenDarkProperty().set(null);
     assertThat(looks.darkProperty().get()).isTrue();
   }
 }

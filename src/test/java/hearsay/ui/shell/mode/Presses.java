@@ -9,7 +9,6 @@ import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
-import hearsay.ui.shell.help.UnlistedActions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -136,9 +135,6 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
   private Map<String, Runnable> commands() {
     var found = new LinkedHashMap<String, Runnable>();
     window.actions.menus().forEach(menu -> collect(menu, "", found));
-    new UnlistedActions(window.lab, term -> Action.named(term, () -> {}))
-        .groups()
-        .forEach(group -> collect(group, "", found));
     found.put("menu.file/file.quit", this::quit);
     return found;
   }

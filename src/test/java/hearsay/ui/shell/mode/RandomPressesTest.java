@@ -97,7 +97,7 @@ class RandomPressesTest {
             Presses.FORGET,
             "answer yes"),
         List.of(
-            "menu.cluster/advanced/name.log/log.with",
+            "menu.cluster/log.with",
             "menu.cluster/updates/node.increment/n2",
             "menu.cluster/node.crash/n2",
             "menu.cluster/node.erase/n2",
