@@ -38,9 +38,7 @@ record AnimationChapter(TourDriver driver) {
 
   private void spreadInLargeCluster(long before) {
     var shell = Texts.of(LabWindow.class);
-    driver
-        .robot()
-        .search(shell.get("nodes.count") + " " + LARGE_CLUSTER);
+    driver.robot().search(shell.get("nodes.count") + " " + LARGE_CLUSTER);
     driver.until(
         "sixty nodes agree",
         now -> now.nodes().size() == LARGE_CLUSTER && TourDriver.isConverged(now, before));

@@ -31,10 +31,7 @@ record DurabilityChapter(TourDriver driver) {
       driver.until("the new cluster runs", now -> TourDriver.runs(now, Rule.PN));
       driver.until("the new cluster uses the PN-counter", now -> isFresh(now));
     }
-    driver
-        .robot()
-        .choose(
-            "menu-cluster", shell.get("log.with"));
+    driver.robot().choose("menu-cluster", shell.get("log.with"));
     driver.until("the new cluster runs", now -> now.environment().isLogged());
     driver.until(
         "the new cluster uses disk storage", now -> isFresh(now) && now.environment().isLogged());

@@ -1,9 +1,9 @@
 package hearsay.ui.tour;
 
-import hearsay.ui.shell.action.ActionSearch;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.shell.LabWindow;
+import hearsay.ui.shell.action.ActionSearch;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -25,7 +25,14 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class EveryActionTest {
   /// Commands whose name says that they end the partition or the run.
   private static final Set<String> ENDING =
-      Set.of("name.healAll", "link.heal", "name.startOver", "name.resetAll", "lessons.next", "lessons.practice", "lectures");
+      Set.of(
+          "name.healAll",
+          "link.heal",
+          "name.startOver",
+          "name.resetAll",
+          "lessons.next",
+          "lessons.practice",
+          "lectures");
 
   /// Commands that leave the window, or change the texts by which the other commands are found.
   private static final Set<String> SKIPPED =

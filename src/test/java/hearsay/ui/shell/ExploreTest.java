@@ -129,8 +129,7 @@ class ExploreTest {
   }
 
   private void keepLogs() {
-    lab.choose(
-        "#menu-cluster", SHELL.text("log.with"));
+    lab.choose("#menu-cluster", SHELL.text("log.with"));
     lab.untilSnapshot(now -> now.environment().isLogged() && now.nodes().size() == 5);
     lab.until(() -> lab.viewModel().setupProperty().get().isLogged());
   }

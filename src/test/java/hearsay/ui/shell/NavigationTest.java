@@ -1,15 +1,15 @@
 package hearsay.ui.shell;
 
-import hearsay.ui.shell.action.MenuEntry;
-import hearsay.ui.shell.action.ActionGroup;
-import hearsay.ui.shell.action.Action;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.shell.action.Action;
+import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.ActionSearch;
+import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.action.Shortcut;
 import java.util.stream.Stream;
 import javafx.event.Event;

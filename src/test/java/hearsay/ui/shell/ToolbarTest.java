@@ -97,9 +97,7 @@ class ToolbarTest {
       var found =
           new ActionSearch(lab.window().actions())
               .find("").stream().map(it -> ActionMenus.item(it.action()).getText()).toList();
-      assertThat(menus.stream().flatMap(ToolbarTest::leaves))
-          .as(mode)
-          .isSubsetOf(found);
+      assertThat(menus.stream().flatMap(ToolbarTest::leaves)).as(mode).isSubsetOf(found);
       assertThat(menus.stream().flatMap(ToolbarTest::submenus).flatMap(ToolbarTest::submenus))
           .as("third level, %s", mode)
           .isEmpty();

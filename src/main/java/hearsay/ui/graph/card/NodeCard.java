@@ -1,6 +1,5 @@
 package hearsay.ui.graph.card;
 
-import javafx.scene.Scene;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Kind;
@@ -32,6 +31,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// All actions of a window, by menu. The menu bar shows each group up to [MenuEntry#SEARCH_ONLY]. JavaFX thread only.
+/// All actions of a window, by menu. The menu bar shows each group up to [MenuEntry#SEARCH_ONLY].
+/// JavaFX thread only.
 public record ActionList(List<ActionGroup> menus) {
   public ActionList {
     menus = List.copyOf(menus);

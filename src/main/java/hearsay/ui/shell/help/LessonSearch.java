@@ -1,12 +1,12 @@
 package hearsay.ui.shell.help;
 
-import hearsay.ui.model.RunCommands;
-import hearsay.ui.model.lesson.LectureScene;
 import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.lesson.Lesson;
+import hearsay.ui.model.RunCommands;
+import hearsay.ui.model.lesson.LectureScene;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.shell.action.Action;

@@ -45,7 +45,13 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
 
   /// The entries that need a built-in counter.
   private static final Set<String> COUNTER_ONLY =
-      Set.of("node.read", "name.consistency", "log.with", "rule.inject", "discovery.stop", "view.scale");
+      Set.of(
+          "node.read",
+          "name.consistency",
+          "log.with",
+          "rule.inject",
+          "discovery.stop",
+          "view.scale");
 
   ActionGroup menu() {
     var updates = new UpdateActions(lab, this);
@@ -306,7 +312,9 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     var bug = choice.bugProperty().get();
     var bugs = List.copyOf(EnumSet.complementOf(EnumSet.of(InjectedBug.NONE, InjectedBug.AMNESIA)));
     var actions = Action.choices(bugs, bug, InjectedBugText::name, choice::askFor);
-    return isSetupHidden() ? List.of() : Stream.concat(actions.stream(), Stream.of(amnesia())).toList();
+    return isSetupHidden()
+        ? List.of()
+        : Stream.concat(actions.stream(), Stream.of(amnesia())).toList();
   }
 
   /// Unlike the other bugs, amnesia can be switched on and off without starting over.

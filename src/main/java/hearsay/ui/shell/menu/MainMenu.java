@@ -1,11 +1,10 @@
 package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
-import hearsay.teach.practice.Topic;
-import hearsay.story.BundledLecture;
-import hearsay.ui.shell.help.LessonSearch;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
+import hearsay.story.BundledLecture;
+import hearsay.teach.practice.Topic;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
@@ -17,6 +16,7 @@ import hearsay.ui.shell.action.ActionMenus;
 import hearsay.ui.shell.action.Shortcut;
 import hearsay.ui.shell.dialog.Dialogs;
 import hearsay.ui.shell.help.CommandPalette;
+import hearsay.ui.shell.help.LessonSearch;
 import hearsay.ui.shell.help.Overlays;
 import hearsay.ui.shell.presenter.Projection;
 import hearsay.ui.shell.presenter.TeacherPen;
@@ -111,7 +111,8 @@ public final class MainMenu {
             SEPARATOR,
             Action.of("lessons.next", lessons.study()::proceed).enabledIf(lessons::areOffered),
             restart,
-            Action.of("lessons.practice", () -> lessons.practice().open()).enabledIf(lessons::areOffered),
+            Action.of("lessons.practice", () -> lessons.practice().open())
+                .enabledIf(lessons::areOffered),
             Action.of("lessons.progress", this::saveProgress).enabledIf(lessons::areOffered),
             SEARCH_ONLY,
             Action.of("lessons.forget", lessons.study()::askToForget),
@@ -121,7 +122,8 @@ public final class MainMenu {
 
   private List<Action> lectures() {
     return Stream.of(BundledLecture.values())
-        .map(it -> Action.of("lectures." + it.id(), () -> lab.run().present(it, 0)).withText(it::title))
+        .map(it ->
+            Action.of("lectures." + it.id(), () -> lab.run().present(it, 0)).withText(it::title))
         .toList();
   }
 

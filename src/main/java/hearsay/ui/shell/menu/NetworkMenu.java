@@ -1,8 +1,6 @@
 package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
-import java.util.Optional;
-import hearsay.ui.model.selection.Selection;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.cluster.settings.Capability;
@@ -15,6 +13,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.command.PartitionOffer;
 import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.presentation.Concealed;
+import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
@@ -23,6 +22,7 @@ import hearsay.ui.shell.help.Overlays;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

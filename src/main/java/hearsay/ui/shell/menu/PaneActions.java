@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;

@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-
 import hearsay.base.text.Texts;
 import hearsay.ui.model.Presets;
 import hearsay.ui.model.StartChoice;

@@ -1,7 +1,6 @@
 package hearsay.ui.shell.menu;
 
 import hearsay.base.text.Texts;
-
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.presentation.Concealed;

@@ -1,6 +1,5 @@
 package hearsay.ui.shell.menu;
 
-
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.Capability;
 import hearsay.engine.crdt.CartState;

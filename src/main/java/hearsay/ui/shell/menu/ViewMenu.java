@@ -1,7 +1,6 @@
 package hearsay.ui.shell.menu;
 
 import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
-import hearsay.ui.model.settings.StageView;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.platform.OperatingSystem;
@@ -12,6 +11,7 @@ import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.KeyCommand;
 import hearsay.ui.model.settings.LabSettings;
+import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.Shortcut;

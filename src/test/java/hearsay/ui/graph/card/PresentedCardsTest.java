@@ -60,7 +60,8 @@ class PresentedCardsTest {
   }
 
   private boolean hasOpacity(String node, double opacity) {
-    return Stream.of("#port-", "#crash-").allMatch(it -> lab.node(it + node).getOpacity() == opacity);
+    return Stream.of("#port-", "#crash-")
+        .allMatch(it -> lab.node(it + node).getOpacity() == opacity);
   }
 
   private List<Bounds> places() {
