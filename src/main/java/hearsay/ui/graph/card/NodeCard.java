@@ -54,7 +54,7 @@ public final class NodeCard extends Region {
 
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
 
-  /// The pseudo-class of a card in which the keyboard has put the focus, and not a click.
+  /// With `:focus-within`, says that the keyboard put the focus in the card, and not a click.
   private static final PseudoClass KEYBOARD = PseudoClass.getPseudoClass("keyboard");
 
   /// Only opened cards load this style sheet, so that it costs the others nothing.
@@ -119,11 +119,11 @@ public final class NodeCard extends Region {
     }
     getChildren().addAll(highlight, timer, timeLeft, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
-    focusWithinProperty()
-        .flatMap(isWithin -> isWithin ? sceneProperty() : null)
+    sceneProperty()
         .flatMap(Scene::focusOwnerProperty)
         .flatMap(Node::focusVisibleProperty)
         .orElse(false)
+        .when(focusWithinProperty())
         .subscribe(isVisible -> pseudoClassStateChanged(KEYBOARD, isVisible));
   }
 

@@ -49,7 +49,7 @@ public record ActionGroup(
 
   /// Returns the entries that this group shows as a menu.
   List<? extends MenuEntry> listedEntries() {
-    return entries.get().stream().takeWhile(entry -> entry != SEARCH_ONLY).toList();
+    return entries.get().stream().takeWhile(entry -> !entry.equals(SEARCH_ONLY)).toList();
   }
 
   /// Returns the actions at any depth, except those in dynamic groups.
