@@ -31,6 +31,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
+import javafx.scene.Scene;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,9 @@ public final class NodeCard extends Region {
   private static final PseudoClass ALARM = PseudoClass.getPseudoClass("alarm");
 
   private static final PseudoClass RESTART_LOCKED = PseudoClass.getPseudoClass("restart-locked");
+
+  /// With `:focus-within`, says that the keyboard put the focus in the card, and not a click.
+  private static final PseudoClass KEYBOARD = PseudoClass.getPseudoClass("keyboard");
 
   /// Only opened cards load this style sheet, so that it costs the others nothing.
   private static final String OPENED_SHEET = "/hearsay/assets/styles/opened.css";
@@ -115,6 +119,12 @@ public final class NodeCard extends Region {
     }
     getChildren().addAll(highlight, timer, timeLeft, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
+    sceneProperty()
+        .flatMap(Scene::focusOwnerProperty)
+        .flatMap(Node::focusVisibleProperty)
+        .orElse(false)
+        .when(focusWithinProperty())
+        .subscribe(isVisible -> pseudoClassStateChanged(KEYBOARD, isVisible));
   }
 
   public String name() {
