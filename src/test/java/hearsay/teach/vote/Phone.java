@@ -22,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /// A real browser without a window, in the size of a phone, driven by its DevTools protocol.
 public final class Phone implements AutoCloseable {
@@ -29,10 +30,10 @@ public final class Phone implements AutoCloseable {
   private static final List<String> NAMES =
       List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable");
 
-  private final Process process;
   private final HttpClient client = HttpClient.newHttpClient();
   private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
-  private final WebSocket page;
+  private final WebSocket socket;
+  private final String session;
   private final List<JsonNode> events = new ArrayList<>();
   private int calls;
 
@@ -44,51 +45,21 @@ public final class Phone implements AutoCloseable {
         .findFirst();
   }
 
-  /// Opens a page.
-  ///
-  /// @param profile an empty directory: phones share no memory
-  public Phone(Path browser, Path profile, URI url) throws IOException {
-    process =
-        new ProcessBuilder(
-                browser.toString(),
-                "--headless=new",
-                "--no-sandbox", // which needs another user than root, as builds often are
-                "--disable-gpu",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--window-size=500,800",
-                "--remote-debugging-port=0",
-                "--user-data-dir=" + profile,
-                url.toString())
-            .redirectErrorStream(true)
-            .redirectOutput(profile.resolve("log").toFile())
-            .start();
-    var port = profile.resolve("DevToolsActivePort");
-    await().atMost(LIMIT).until(() -> Files.exists(port) && Files.readAllLines(port).size() == 2);
-    page = connect(Files.readAllLines(port).getFirst());
+  /// Opens a page in a browser context of its own, so that phones share no storage.
+  public Phone(Path browser, URI url) throws IOException, InterruptedException {
+    socket =
+        client.newWebSocketBuilder().buildAsync(Chromium.devTools(browser), new Listener()).join();
+    var context = ask("Target.createBrowserContext", Json.object().put("disposeOnDetach", true));
+    var target = ask("Target.createTarget", context.put("url", url.toString()));
+    session =
+        ask("Target.attachToTarget", target.put("flatten", true)).path("sessionId").asString();
   }
 
-  private WebSocket connect(String port) throws IOException {
-    var pages = URI.create("http://127.0.0.1:" + port + "/json/list");
-    var socket =
-        await()
-            .atMost(LIMIT)
-            .until(() -> debugged(pages), Optional::isPresent)
-            .map(URI::create)
-            .orElseThrow();
-    return client.newWebSocketBuilder().buildAsync(socket, new Listener()).join();
-  }
-
-  private Optional<String> debugged(URI pages) throws IOException {
-    try (var list = pages.toURL().openStream()) {
-      for (var entry : Json.parse(list.readAllBytes())) {
-        if (entry.path("type").asString().equals("page")) {
-          return Optional.of(entry.path("webSocketDebuggerUrl").asString());
-        }
-      }
-      return Optional.empty();
-    }
+  /// Calls a method of the browser itself, and returns its result.
+  private ObjectNode ask(String method, JsonNode parameters) throws InterruptedException {
+    var answer = send(Json.object().put("method", method).set("params", parameters));
+    assertThat(answer.has("result")).as(answer::toString).isTrue();
+    return (ObjectNode) answer.path("result");
   }
 
   private final class Listener implements WebSocket.Listener {
@@ -159,8 +130,12 @@ public final class Phone implements AutoCloseable {
 
   /// Calls a method of the DevTools protocol.
   public JsonNode call(String method, JsonNode parameters) throws InterruptedException {
-    var call = Json.object().put("id", ++calls).put("method", method).set("params", parameters);
-    page.sendText(call.toString(), true).join();
+    return send(
+        Json.object().put("sessionId", session).put("method", method).set("params", parameters));
+  }
+
+  private JsonNode send(ObjectNode call) throws InterruptedException {
+    socket.sendText(call.put("id", ++calls).toString(), true).join();
     var message = receive();
     while (!message.has("id")) {
       events.add(message);
@@ -179,15 +154,7 @@ public final class Phone implements AutoCloseable {
 
   @Override
   public void close() {
+    socket.abort(); // which disposes of the context
     client.shutdownNow();
-    // The browser's children can outlive it and write to the profile while that is being deleted.
-    var children = process.descendants().toList();
-    process.destroy();
-    await().atMost(LIMIT).until(() -> !process.isAlive());
-    children.forEach(ProcessHandle::destroyForcibly);
-    // An ended process has no command, even before it is reaped.
-    await()
-        .atMost(LIMIT)
-        .until(() -> children.stream().allMatch(child -> child.info().command().isEmpty()));
   }
 }

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +15,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Three browsers vote on the real page.
 @Tag("long")
@@ -27,20 +24,17 @@ class VotePageTest {
   private static final String STATUS = "document.getElementById('status').textContent";
   private static final String QUESTION = "document.getElementById('question').textContent";
 
-  @TempDir private Path profiles;
-
   private final List<Phone> phones = new ArrayList<>();
   private VoteServer server;
 
   @BeforeEach
-  void start() throws IOException {
+  void start() throws IOException, InterruptedException {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium on the path: nobody to look at the page");
     var paper = new Ballot("en", "What will <i>all</i> say?", List.of("5", "8", "13"));
     server = VoteServer.start(InetAddress.getLoopbackAddress(), paper);
     for (var i = 0; i < 3; i++) {
-      var profile = Files.createDirectory(profiles.resolve("phone" + i));
-      phones.add(new Phone(browser.get(), profile, server.url()));
+      phones.add(new Phone(browser.get(), server.url()));
     }
   }
 

@@ -28,7 +28,7 @@ final class Browser implements AutoCloseable {
     var program = Phone.browser();
     assumeTrue(program.isPresent(), "Chromium is not installed");
     this.directory = directory;
-    chromium = new Phone(program.get(), directory, URI.create("about:blank"));
+    chromium = new Phone(program.get(), URI.create("about:blank"));
     chromium.call("Runtime.enable", Json.object());
     chromium.call("Log.enable", Json.object());
     chromium.call("Network.enable", Json.object());

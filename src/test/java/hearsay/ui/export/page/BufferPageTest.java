@@ -30,7 +30,7 @@ class BufferPageTest {
     var graph = new PageOptions(Cue.Stage.GRAPH, null, false);
     PageExport.write(session, "buffer", PageExport.Range.ALL, graph, file, _ -> {});
 
-    try (var page = new Phone(browser.get(), directory, file.toUri())) {
+    try (var page = new Phone(browser.get(), file.toUri())) {
       page.awaits("typeof goTo", "function");
       page.says("goTo(4)");
       assertThat(page.says(N3 + ".card.querySelector('.buffer').textContent"))

@@ -35,12 +35,7 @@ class CartPageTest {
   @CsvSource({"LWW, true, n2", "SIBLINGS, true, n1:2", "OR_SET, false, n2·1"})
   @Tag("long")
   void browserShowsCartsTheirBasisMessagesAndTheStatus(
-      Rule rule,
-      boolean doesMilkReturn,
-      String basis,
-      @TempDir Path directory,
-      @TempDir Path profile)
-      throws Exception {
+      Rule rule, boolean doesMilkReturn, String basis, @TempDir Path directory) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
     var story =
@@ -56,7 +51,7 @@ class CartPageTest {
         _ -> {});
     var items = doesMilkReturn ? List.of(Item.MILK, Item.EGGS) : List.of(Item.EGGS);
 
-    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+    try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaits("getComputedStyle(byId('values')).display", "none");
       reader.says("jump(scene.end)");
 

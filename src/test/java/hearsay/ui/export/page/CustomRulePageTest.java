@@ -21,8 +21,8 @@ class CustomRulePageTest {
   @ParameterizedTest
   @EnumSource(names = {"CUSTOM_COUNTER", "CUSTOM_CART"})
   @Tag("long")
-  void browserShowsTheRulesNameStateAndFaultAsText(
-      Rule rule, @TempDir Path directory, @TempDir Path profile) throws Exception {
+  void browserShowsTheRulesNameStateAndFaultAsText(Rule rule, @TempDir Path directory)
+      throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
     var journal = CustomJournal.sample(rule).journal();
@@ -35,7 +35,7 @@ class CustomRulePageTest {
         page,
         _ -> {});
 
-    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+    try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaits("byId('title').textContent", "run · " + ClusterChoice.name(journal.latest()));
       reader.says("jump(scene.end)");
 

@@ -38,7 +38,7 @@ class PageEntriesTest {
         file,
         _ -> {});
 
-    try (var page = new Phone(browser.get(), directory, file.toUri())) {
+    try (var page = new Phone(browser.get(), file.toUri())) {
       page.awaitsLoaded("merge");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".entry"))).isEqualTo("n1 0 n2 2 n3 0");
       assertThat(page.says(TEXTS.formatted(RECEIVER, ".unused"))).isEqualTo("n3 0");

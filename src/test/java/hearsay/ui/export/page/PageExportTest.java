@@ -41,7 +41,6 @@ class PageExportTest {
   private static final long SLOW_MILLIS = 40;
 
   @TempDir private Path directory;
-  @TempDir private Path profile;
 
   @Test
   @Tag("long")
@@ -52,7 +51,7 @@ class PageExportTest {
     var journal = session.journal();
     var page = page(session, "Monday's <script>class</script>");
 
-    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+    try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaitsLoaded("Monday's <script>class</script>");
       assertThat(reader.says("byId('verdict').textContent")).doesNotContain(VERDICT.text("nobody"));
       for (int i = 0; i < session.bookmarks().size(); i++) {
@@ -120,7 +119,7 @@ class PageExportTest {
     var page = page(SessionLoader.read(trace, part -> {}), "bank");
     var bank = "nodes.find(node => node.name === 'bank')";
 
-    try (var reader = new Phone(browser.get(), profile, URI.create(page.toUri() + "#0:05"))) {
+    try (var reader = new Phone(browser.get(), URI.create(page.toUri() + "#0:05"))) {
       reader.awaits("byId('clock').textContent", "0:05.00");
 
       assertThat(reader.says("stateOf(%s, time).below".formatted(bank))).isNotEqualTo("crashed");
@@ -144,7 +143,7 @@ class PageExportTest {
     var journal = story.start("n1").click("n1", 1).click("n1", 1).click("n1", 1).spread(1);
     var page = page(new Session(journal, List.of(), Map.of(), 0), "quick");
 
-    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+    try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaitsLoaded("quick · " + LAB.text("rule.versioned"));
       for (var entry : journal.read(journal.end() - 6, 6)) {
         var seconds = (entry.wallMillis() - journal.originMillis()) / 1e3;
@@ -183,7 +182,7 @@ class PageExportTest {
             + " it.card.querySelector('.value').textContent > 0), flying.childElementCount +"
             + " landing.childElementCount])";
 
-    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+    try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaitsLoaded("pause");
 
       assertThat(reader.says(seen.formatted(paused))).isEqualTo("false,0");

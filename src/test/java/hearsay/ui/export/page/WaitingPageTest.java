@@ -18,8 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class WaitingPageTest {
   @Test
-  void aMessageStandsOnItsLinkUntilItIsDelivered(@TempDir Path directory, @TempDir Path profile)
-      throws Exception {
+  void aMessageStandsOnItsLinkUntilItIsDelivered(@TempDir Path directory) throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
     var page = directory.resolve("manual.html");
@@ -31,7 +30,7 @@ class WaitingPageTest {
       PageExport.write(session, "run", PageExport.Range.ALL, PageOptions.DEFAULT, page, _ -> {});
     }
 
-    try (var reader = new Phone(browser.get(), profile, page.toUri())) {
+    try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaits("typeof jump", "function");
       reader.says("jump(scene.end)");
 
