@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The rooms of the house and which doors are open. A rule for a room without classes fails.
+@Tag("long")
 class ArchitectureTest {
   private static final List<String> PURE =
       List.of(
@@ -254,7 +255,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void packagesFormNoCycles() {
     check(
         slices()
@@ -321,7 +321,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void javaFxStaysInTheLabAndItsViews() {
     check(
         noClasses()
@@ -360,7 +359,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void threadsStartOnlyWhereTheyAreOwned() {
     check(
         noClasses()
@@ -374,7 +372,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void consoleAndExitBelongToTheCommands() {
     check(
         noClasses()

@@ -3,6 +3,7 @@ package hearsay.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.Sweep;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +23,7 @@ class BenchTest {
   @ParameterizedTest
   @MethodSource("names")
   @Tag("long")
+  @Sweep.Sample(every = 12)
   void benchmarkGivesFiguresInASmallSize(String name) throws InterruptedException {
     var lines = new ArrayList<String>();
 

@@ -2,6 +2,7 @@ package hearsay.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.TypedStory;
@@ -64,7 +65,7 @@ class NamesEverywhereTest {
       lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
       lab.viewModel().appearance().stageProperty().set(StageView.BOTH);
     });
-    STORIES.forEach(story -> present(NAMES + story));
+    Sweep.every(3, STORIES).forEach(story -> present(NAMES + story));
     assertThat(found("Ayşe")).isNotEmpty();
     assertThat(found("n[123]")).isEmpty();
 
@@ -83,7 +84,7 @@ class NamesEverywhereTest {
   @Test
   void theCommandsUseTheNames() throws IOException {
 
-    for (var story : STORIES) {
+    for (var story : Sweep.every(3, STORIES)) {
       var file = file(story);
       texts.add(run(0, "rule", "play", file, "--labels=detail"));
       var dot = run(0, "export", file, "--as=dot", "--out=-");

@@ -2,6 +2,7 @@ package hearsay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -36,6 +37,7 @@ class GossipOnTcpTest {
     "100, PUSH, 1, 1, PN",
     "100, PUSH, 16, 3, PN"
   })
+  @Sweep.Sample(every = 2)
   void realNodesGiveTheSimulatorsCurve(
       int nodes, GossipStyle style, int fanout, int stopAfter, Rule rule) throws IOException {
     var mode = new GossipMode(style, fanout, stopAfter);

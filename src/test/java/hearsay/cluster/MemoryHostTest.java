@@ -2,6 +2,7 @@ package hearsay.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// In memory, one seed gives one journal. `-Djournals=100` tries that many seeds for each kind.
 class MemoryHostTest {
-  private static final int SEEDS = Integer.getInteger("journals", 4);
+  private static final int SEEDS = Integer.getInteger("journals", Sweep.IS_WHOLE ? 4 : 1);
   private static final int STEPS = 30;
 
   @Tag("long")

@@ -6,6 +6,7 @@ import static hearsay.cluster.Clusters.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
@@ -115,6 +116,7 @@ class OperationClusterTest {
   @ParameterizedTest
   @CsvSource({"FIFO, 1", "FIFO, 2", "CAUSAL, 1", "CAUSAL, 2"})
   @Tag("long")
+  @Sweep.Sample(from = 3, every = 4)
   void nodesConvergeAfterLossDuplicationReorderingAndRestarts(DeliveryOrder order, long seed)
       throws Exception {
     var random = new Random(seed);

@@ -3,6 +3,7 @@ package hearsay.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
@@ -41,6 +42,7 @@ class RoundsPropertyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sweep.Sample(every = 6)
   void socketsSkippedDelaysAndResumingChangeNothing(long seed) throws IOException {
     var settings = settings(seed);
     var steps = steps(settings, /* hasLoss= */ false);
@@ -53,6 +55,7 @@ class RoundsPropertyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sweep.Sample(every = 6)
   void theSameMessagesAreLostAtAnyPace(long seed) throws IOException {
     var settings = settings(seed);
     var steps = steps(settings, /* hasLoss= */ true);
@@ -64,6 +67,7 @@ class RoundsPropertyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sweep.Sample(every = 6)
   void everyRoundEndsWhateverInterruptsIt(long seed) throws IOException {
     var settings = settings(seed).withManual(false).withHopNanos(seed % 3 * 1_000_000);
     try (var cluster = Cluster.start(settings)) {

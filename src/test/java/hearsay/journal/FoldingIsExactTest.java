@@ -2,6 +2,7 @@ package hearsay.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
@@ -19,6 +20,7 @@ class FoldingIsExactTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,21", "PN,22", "PN,23", "VERSIONED,24", "VERSIONED,25", "VERSIONED,26"})
+  @Sweep.Sample(every = 3)
   void whileTheJournalGrowsAndForgets(Rule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
     var fresh = new FreshFold(entries);
@@ -39,6 +41,7 @@ class FoldingIsExactTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,31", "PN,32", "VERSIONED,33", "VERSIONED,34"})
+  @Sweep.Sample(every = 2)
   void inARecordingThatBeginsAnywhere(Rule rule, long seed) {
     var entries = RandomStory.withStrangersAndForks(rule, seed, STEPS).entries();
     var fresh = new FreshFold(entries);

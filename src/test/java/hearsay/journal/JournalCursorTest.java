@@ -2,6 +2,7 @@ package hearsay.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -38,6 +39,7 @@ class JournalCursorTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void aReaderAlwaysKnowsWhatTheJournalKnewAtItsPlace(long seed) {
     var random = new Random(seed);
     var story = RandomStory.of(Rule.PN, seed, 12_000);

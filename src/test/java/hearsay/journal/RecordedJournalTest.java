@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.Sweep;
 import hearsay.base.contract.ContractViolation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEntry;
@@ -27,6 +28,7 @@ class RecordedJournalTest {
   @ParameterizedTest(name = "{0}, seed {1}, from {2}")
   @CsvSource({"PN,11,0", "PN,12,1024", "VERSIONED,13,1500", "VERSIONED,14,2047", "PN,15,5000"})
   @Tag("long")
+  @Sweep.Sample(every = 2)
   void everyPositionShowsWhatAFreshFoldShows(Rule rule, long seed, int first) {
     var entries = RandomStory.of(rule, seed, 5_000).entries();
     var fresh = new FreshFold(entries);

@@ -2,6 +2,7 @@ package hearsay.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ class FewFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"grow", "rewire"})
+  @Sweep.Sample(every = 2)
   void whatWouldTakeMoreIsRefusedAndAllStaysAsItWas(String deed) throws IOException {
     var said = said(deed, 1_024);
 

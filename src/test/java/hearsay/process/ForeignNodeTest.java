@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.engine.protocol.PeerAddress;
@@ -77,6 +78,7 @@ class ForeignNodeTest {
 
   @ParameterizedTest
   @EnumSource
+  @Sweep.Sample(every = 6)
   void eachExamplePassesTheSuite(Language language) throws Exception {
     assumeTrue(
         isDone(command(language, language.version)),

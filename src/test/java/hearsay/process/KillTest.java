@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.Sweep;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dhearsay.kill.seed` to repeat one.
 @Tag("long")
 class KillTest {
-  private static final int ROUNDS = Integer.getInteger("hearsay.kill.rounds", 5);
+  private static final int ROUNDS =
+      Integer.getInteger("hearsay.kill.rounds", Sweep.IS_WHOLE ? 5 : 2);
   private static final long SEED = Long.getLong("hearsay.kill.seed", 20_260_101);
   private static final int CALLERS = 8;
   private static final int MOST_ACKNOWLEDGED_BEFORE = 400;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.Sweep;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.net.tls.TestAuthority;
 import hearsay.engine.net.tls.TlsFiles;
@@ -78,6 +79,7 @@ class NamespacesTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void certificatesAreExchangedWhileAMachineIsCutOffAndAStrangerChangesNothing() throws Exception {
     var obstacle = Namespaces.obstacle();
     assumeTrue(obstacle.isEmpty(), "no network namespaces here: " + obstacle);

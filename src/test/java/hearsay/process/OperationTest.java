@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.Sweep;
 import hearsay.engine.net.discovery.TestNameServer;
 import hearsay.engine.net.http.Json;
 import java.io.IOException;
@@ -66,6 +67,7 @@ class OperationTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void nodesFindEachOtherByTheirServiceAndRollingRestartsLoseNothingAcknowledged(
       TestReporter reporter) throws Exception {
     dns = "_gossip._tcp";

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.engine.protocol.PeerAddress;
@@ -63,6 +64,7 @@ class PlantedWireBugsTest {
           or size > MAX_BODY      | or size > 2**32         | body-of-4-gib
           time.sleep(1)           | time.sleep(60)          | heartbeats
           """)
+  @Sweep.Sample(every = 4)
   void eachIsFoundByACaseThatNamesIt(String right, String wrong, String found) throws Exception {
     var source = Files.readString(EXAMPLE);
     assertThat(source).contains(right);

@@ -2,6 +2,7 @@ package hearsay.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.net.transport.TcpTransport;
 import hearsay.engine.server.NodeMetrics;
 import java.io.IOException;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Kills real processes right after a majority write. `-Dhearsay.kill.rounds` sets how often.
 @Tag("long")
 class QuorumKillTest {
-  private static final int ROUNDS = Integer.getInteger("hearsay.kill.rounds", 4);
+  private static final int ROUNDS =
+      Integer.getInteger("hearsay.kill.rounds", Sweep.IS_WHOLE ? 4 : 2);
   private static final int WRITES_PER_ROUND = 20;
 
   private final Children children = new Children();

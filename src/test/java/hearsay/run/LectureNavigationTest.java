@@ -2,6 +2,7 @@ package hearsay.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.journal.event.Step;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
@@ -83,6 +84,7 @@ class LectureNavigationTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void aPressLooksTheSameHoweverItIsReached(int seed) throws StoryException {
     var text =
         (Lecturer.EXAMPLE

@@ -2,6 +2,7 @@ package hearsay.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.StepRunner;
@@ -85,6 +86,7 @@ class StoryCopyPropertyTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7, 8})
+  @Sweep.Sample(every = 4)
   void everySceneSurvivesSavingAndOpening(int seed, @TempDir Path folder) throws Exception {
     var random = new Random(seed * 0x9E3779B97F4A7C15L);
     var file = folder.resolve("demo.story");

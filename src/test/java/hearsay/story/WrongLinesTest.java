@@ -3,6 +3,7 @@ package hearsay.story;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -186,6 +187,7 @@ class WrongLinesTest {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "gossip", "time"})
+  @Sweep.Sample(from = 2, every = 3)
   void oneTypoInALectureBlamesOnlyItsLine(String name) throws IOException {
     var lines = Files.readAllLines(Path.of("assets/lectures", name + ".story"));
     int refused = 0;

@@ -132,6 +132,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void whatItSaysOtherwiseIsTold() throws IOException, InterruptedException {
     join();
     cluster.operate("n1", 7);
@@ -172,6 +173,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void partitionsAndTopologiesCopeWithIt() throws IOException, InterruptedException {
     join();
 
@@ -221,6 +223,7 @@ class ForeignNodeJoinsTest {
   }
 
   @Test
+  @Tag("long")
   void theWayToItCanOnlyBeCutAndThePreviewSaysSo() throws IOException, InterruptedException {
     join();
     var lossy = LinkFaults.NONE.withLoss(1);

@@ -4,6 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.protocol.Codec;
@@ -64,6 +65,7 @@ class BigClusterTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void whenAllClickAtOnceNewsIsRepeatedFarLessOftenThanThereAreLinks(long seed) {
     var cluster = sparse(seed);
 
@@ -77,6 +79,7 @@ class BigClusterTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void whatARushMissesIsRepaired(long seed) {
     var cluster = sparse(seed);
     cluster.announcesUnreachablePeers = false;
@@ -112,6 +115,7 @@ class BigClusterTest {
 
   @Test
   @Tag("long")
+  @Sweep.WholeOnly
   void aThousandNodesInAMeshAgreeThroughTheirViews() {
     var cluster = new SimulatedCluster(Rule.PN, 1_000, 4);
     cluster.run(10 * INTERVAL);
@@ -128,6 +132,7 @@ class BigClusterTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void whileEverybodyClicksNobodySpeaksToMorePeersThanItHasConnections(long seed) {
     var cluster = new SimulatedCluster(Rule.PN, 100, seed);
     cluster.run(10 * INTERVAL);
@@ -149,6 +154,7 @@ class BigClusterTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void everyPairMeetsInTime(long seed) {
     var cluster = new SimulatedCluster(Rule.PN, 30, seed);
 

@@ -2,6 +2,7 @@ package hearsay.engine.wal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
@@ -44,6 +45,7 @@ class LogPropertyTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sweep.Sample(every = 3)
   void whateverTheDiskDoesWhatWasAcknowledgedIsThereAndNothingElse(int seed) {
     var random = new Random(seed);
     var log = Logs.begun(Logs.small(directory), disk);

@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.RECORDING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import hearsay.Sweep;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -125,6 +126,7 @@ class BrokenSessionTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,7", "PN,8", "VERSIONED,9", "VERSIONED,10"})
   @Tag("long")
+  @Sweep.Sample(every = 2)
   void linesThatWereMovedDroppedOrRepeatedAreNoticed(Rule rule, long seed) throws Exception {
     var lines = SessionFixtures.lines(session(rule, seed));
     var random = new Random(seed);
@@ -149,6 +151,7 @@ class BrokenSessionTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,11", "PN,12", "VERSIONED,13", "VERSIONED,14"})
   @Tag("long")
+  @Sweep.Sample(every = 2)
   void numbersThatNobodyCountsTo(Rule rule, long seed) throws Exception {
     var lines = SessionFixtures.lines(session(rule, seed));
     var random = new Random(seed);

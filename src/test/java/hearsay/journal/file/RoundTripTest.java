@@ -2,6 +2,7 @@ package hearsay.journal.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Detail;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
@@ -48,6 +49,7 @@ class RoundTripTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "PN,3", "VERSIONED,4", "VERSIONED,5", "VERSIONED,6"})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void whatWasRecordedIsReadBack(Rule rule, long seed) throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 3_000).entries(), 100_000);
 
@@ -92,6 +94,7 @@ class RoundTripTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,7", "PN,8", "VERSIONED,9", "VERSIONED,10"})
   @Tag("long")
+  @Sweep.Sample(every = 2)
   void aJournalThatForgotItsBeginningGoesOnFromItsBase(Rule rule, long seed) throws Exception {
     var journal = SessionFixtures.journal(RandomStory.of(rule, seed, 4_500).entries(), 1_000);
     assertThat(journal.begin()).isPositive();

@@ -2,6 +2,7 @@ package hearsay.journal.series;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalCursor;
@@ -46,6 +47,7 @@ class SeriesTest {
   @ParameterizedTest(name = "{0}, seed {1}")
   @CsvSource({"PN,1", "PN,2", "VERSIONED,3"})
   @Tag("long")
+  @Sweep.Sample(every = 2)
   void everyBucketEndsAsASnapshotShowsIt(Rule rule, long seed) {
     var journal = Journals.random(rule, seed, 1_500).spread(10);
     var series = whole(journal);
@@ -67,6 +69,7 @@ class SeriesTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {4, 5, 6})
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void portionsDoNotMatter(long seed) {
     var journal = Journals.random(Rule.PN, seed, 4_000).spread(37);
     var series = new TimeSeries();

@@ -3,6 +3,7 @@ package hearsay.journal.spacetime;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cli.RootCommand;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Rule;
@@ -61,6 +62,7 @@ class RunEventsTest {
   @Tag("long")
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("many")
+  @Sweep.WholeOnly
   void theyAgreeOnManyMoreStories(Rule rule, long seed) throws Exception {
     everyUserOfTheEventsAgreesWithTheOracle(rule, seed);
   }

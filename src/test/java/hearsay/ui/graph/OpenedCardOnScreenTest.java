@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
+@Tag("long")
 class OpenedCardOnScreenTest {
   @RegisterExtension final LabOnScreen lab = new LabOnScreen();
 
@@ -44,7 +45,6 @@ class OpenedCardOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void onlyACrashedNodeWithALogOffersToEraseIt() {
     lab.click("#add-logs-n1");
     untilDiskSays(OPENED_CARD.text("log.size", 1));
@@ -64,7 +64,6 @@ class OpenedCardOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aVersionedCounterShowsItsVersionBesideItsValue() {
     lab.run(() -> lab.viewModel().choice().askFor(Rule.VERSIONED));
     lab.until(() -> lab.isShown("#version-n1"));
@@ -78,7 +77,6 @@ class OpenedCardOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aClickOnTheDiskSelectsItsNode() {
     lab.until(() -> lab.isShown("#add-logs-n2"));
     var _ = lab.center("n2");
@@ -91,7 +89,6 @@ class OpenedCardOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aCartIsOfferedNoLog() {
     lab.until(() -> lab.isShown("#add-logs-n1"));
 

@@ -4,6 +4,7 @@ import static hearsay.ui.OnFx.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.link.Partitions;
@@ -111,6 +112,7 @@ class SteadyIslandsTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("sequences")
+  @Sweep.Sample(every = 5)
   void nothingChangesItsOrderAndAJumpShowsWhatWasShown(Topology topology, long seed)
       throws IOException {
     var random = new Random(new Random(seed).nextLong() + topology.text().hashCode());

@@ -3,6 +3,7 @@ package hearsay.ui.graph;
 import static hearsay.ui.OnFx.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -35,6 +36,7 @@ class SteadyLayoutTest {
 
   @ParameterizedTest
   @CsvSource({"5, PN, false", "5, PN, true", "2, OR_SET, true", "3, VERSIONED, false"})
+  @Sweep.Sample(every = 2)
   void manualModeACutAndAStepBackMoveNothing(int nodes, Rule rule, boolean isProjector)
       throws IOException {
     var cluster = Cluster.start(ClusterSettings.of(nodes).withRule(rule));

@@ -4,6 +4,7 @@ import static hearsay.ui.OnFx.onFx;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -54,6 +55,7 @@ class StillPictureTest {
 
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
+  @Sweep.Sample(every = 2)
   void hiddenTrafficNeedsNoFrameAndASkippedFrameChangesNoPixel(Rule rule) throws IOException {
     var _ = update(rule);
 

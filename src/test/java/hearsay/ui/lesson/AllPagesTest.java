@@ -4,6 +4,7 @@ import static hearsay.ui.OnFx.onFx;
 import static hearsay.ui.OnFx.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Language;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
@@ -71,6 +72,7 @@ class AllPagesTest {
   /// The smallest window, and a usual projector, which shrinks with all that is in it.
   @ParameterizedTest
   @CsvSource({"800, 600, false", "1000, 625, true"})
+  @Sweep.Sample(every = 2)
   void showsAllItsWordsAndKeepsItsButtonsInTheWindow(int width, int height, boolean isProjector) {
     var lessons = window.viewModel().lessons();
     onFx(() -> {
@@ -88,7 +90,10 @@ class AllPagesTest {
 
     for (var language : Language.ALL) {
       speak(language);
-      for (var lesson : lessons.contents().lessonsProperty().get()) {
+      // The sample has each lesson in one language.
+      var all = new ArrayList<>(lessons.contents().lessonsProperty().get());
+      Collections.rotate(all, Language.ALL.indexOf(language));
+      for (var lesson : Sweep.every(Language.ALL.size(), all)) {
         assertThat(onFx(() -> problems(lesson))).as("%s: %s", language, lesson.id()).isEmpty();
       }
     }

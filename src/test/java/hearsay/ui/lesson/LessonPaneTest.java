@@ -2,6 +2,7 @@ package hearsay.ui.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Language;
 import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
@@ -53,7 +54,7 @@ class LessonPaneTest {
   void afterAWrongAnswerTheQuestionAndItsExplanationAreInView() {
     var hidden = new ArrayList<String>();
     var lessons = Course.TOPICS.stream().map(it -> LessonDriver.builtIn(it.lesson())).toList();
-    for (var language : Language.ALL) {
+    for (var language : Sweep.every(3, Language.ALL)) {
       var tag = language.getLanguage();
       lab.run(() -> lab.viewModel().appearance().setLanguage(tag));
       for (var lesson : lessons) {

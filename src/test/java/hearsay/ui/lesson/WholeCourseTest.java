@@ -2,6 +2,7 @@ package hearsay.ui.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.teach.course.Course;
@@ -9,7 +10,7 @@ import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonLibrary;
-import hearsay.teach.lesson.play.LessonRun;
+import hearsay.teach.lesson.play.MemoryLessons;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.RunReport;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -19,6 +20,7 @@ import hearsay.ui.shell.LabOnScreen;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,7 +63,9 @@ class WholeCourseTest {
   @Test
   void everyCorrectAnswerIsAcceptedAndClosedPagesAreCollected() throws Exception {
     var models = new HashMap<String, Future<RunReport>>();
-    Course.LESSONS.forEach(id -> models.put(id, grader.submit(() -> model(id))));
+    var ids = new LinkedHashSet<>(Sweep.every(8, Course.LESSONS));
+    ids.add("overtaken");
+    ids.forEach(id -> models.put(id, grader.submit(() -> model(id))));
     lab.run(() -> {
       student.lessons().useSeed(SEED);
       lab.viewModel().appearance().reducedMotionProperty().set(true);
@@ -69,7 +73,7 @@ class WholeCourseTest {
     var pages = student.openList();
 
     var scores = new HashMap<String, String>();
-    for (var id : Course.LESSONS) {
+    for (var id : ids) {
       if (!scores.isEmpty()) {
         student.press("#lessonAll");
       }
@@ -86,7 +90,7 @@ class WholeCourseTest {
   }
 
   private static RunReport model(String id) throws IOException {
-    return LessonRun.play(
+    return MemoryLessons.play(
         LessonLibrary.open().find(id, SEED).orElseThrow().lesson().orElseThrow(), SEED);
   }
 

@@ -2,6 +2,7 @@ package hearsay.ui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.journal.event.JournalEvent;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.ReleasedLessons;
@@ -24,6 +25,7 @@ class ClockLessonStartTest {
   @ParameterizedTest
   @ValueSource(strings = {"lamport-clocks", "vector-clocks"})
   @Tag("long")
+  @Sweep.Sample(from = 2, every = 2)
   void theNodesDoNotGossipBeforeTheFirstPage(String id) throws IOException {
     try (var lab = new PulsedLab()) {
       var lessons = lab.model().lessons();

@@ -3,12 +3,14 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.cluster.Cluster;
 import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.play.LessonPlayer;
 import hearsay.teach.lesson.play.LessonStage;
+import hearsay.teach.lesson.play.MemoryLessons;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.play.Progress;
 import java.io.IOException;
@@ -40,30 +42,32 @@ class ContinuedLessonsTest {
   @ParameterizedTest
   @MethodSource("lessons")
   void lastQuestionHasTheSameKeyAfterCatchingUp(String id) throws IOException {
-    var lesson = LessonDriver.builtIn(id);
+    var lesson = MemoryLessons.onNewHost(LessonDriver.builtIn(id));
+    var time = lesson.setup().host().scheduler();
     int page = lastQuestion(lesson);
     try (var first = LessonStage.headless(lesson, Cluster::start, HOP_NANOS, 1);
         var second = LessonStage.headless(lesson, Cluster::start, HOP_NANOS, 1)) {
-      var player = new LessonPlayer(lesson, first, System.nanoTime());
-      playTo(player, page, Phase.ASKING);
-      var continued = new LessonPlayer(lesson, second, System.nanoTime(), player.checkpoint());
-      var expected = playTo(player, page, Phase.REVEALED).visits().getLast().outcome();
-      assertThat(playTo(continued, page, Phase.REVEALED).visits().getLast().outcome())
+      var player = new LessonPlayer(lesson, first, time.nanoTime());
+      playTo(player, time, page, Phase.ASKING);
+      var continued = new LessonPlayer(lesson, second, time.nanoTime(), player.checkpoint());
+      var expected = playTo(player, time, page, Phase.REVEALED).visits().getLast().outcome();
+      assertThat(playTo(continued, time, page, Phase.REVEALED).visits().getLast().outcome())
           .isEqualTo(expected);
     }
   }
 
-  private static Progress playTo(LessonPlayer player, int page, Phase phase) {
+  private static Progress playTo(LessonPlayer player, Scheduler time, int page, Phase phase) {
     await()
         .pollInSameThread()
-        .pollInterval(Duration.ofMillis(2))
+        .pollInterval(Duration.ZERO)
         .until(() -> {
+          time.sleep(Duration.ofMillis(2));
           if (player.progress().phase() == Phase.ASKING) {
             player.skip();
           }
           player.solve();
           player.next();
-          player.pulse(System.nanoTime());
+          player.pulse(time.nanoTime());
           return player.progress().shownPage() == page && player.progress().phase() == phase;
         });
     return player.progress();

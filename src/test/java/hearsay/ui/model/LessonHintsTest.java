@@ -3,6 +3,7 @@ package hearsay.ui.model;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
@@ -77,6 +78,7 @@ class LessonHintsTest {
   @ParameterizedTest
   @MethodSource("lessons")
   @Tag("long")
+  @Sweep.Sample(every = 4)
   void lastHintSolvesEveryStep(String id) throws IOException {
     playByHints(LessonDriver.builtIn(id), "");
   }

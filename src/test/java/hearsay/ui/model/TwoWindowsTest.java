@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.base.text.Phrase;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
@@ -165,6 +166,7 @@ class TwoWindowsTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sweep.Sample(every = 3)
   void noAnswerThatWasShownAsTakenIsLost(long seed) throws IOException {
     random = new Random(seed);
     editLesson();

@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
@@ -16,6 +17,7 @@ class GraphShareTest {
 
   @ParameterizedTest
   @CsvSource({"1280, 800", "1366, 768", "1024, 768"})
+  @Sweep.Sample(from = 3, every = 3)
   void graphIsTheLargestPartOfEveryView(int width, int height) {
     lab.run(() -> {
       lab.stage().setWidth(width);

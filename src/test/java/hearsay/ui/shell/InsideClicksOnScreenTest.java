@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /// Clicks links and cards on the *Inside* stage.
+@Tag("long")
 class InsideClicksOnScreenTest {
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen();
 
@@ -45,7 +46,6 @@ class InsideClicksOnScreenTest {
   }
 
   @Test
-  @Tag("long")
   void aboveSevenNodesAClickOpensItsCardAndNoOtherMoves() throws IOException {
     for (int added = 0; added < 3; added++) {
       lab.viewModel().cluster().addNode();

@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Language;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -75,6 +76,7 @@ class LanguageOnScreenTest {
 
   @ParameterizedTest
   @CsvSource({"en-XA, 800, 600, 1", "en-XA, 1920, 1080, 2", "de, 800, 600, 1", "tr, 800, 600, 1"})
+  @Sweep.Sample(every = 4)
   void longerWordsAreWholeInEveryViewOfASmallWindowAndWithTextTwiceAsLarge(
       String language, int width, int height, double scale) {
     var model = lab.viewModel();

@@ -4,6 +4,7 @@ import static javafx.scene.input.KeyCode.PAGE_DOWN;
 import static javafx.scene.input.KeyCode.PAGE_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
@@ -38,6 +39,7 @@ class LecturesOnScreenTest {
 
   @ParameterizedTest
   @MethodSource("lectures")
+  @Sweep.Sample(from = 2, every = 4)
   void twoKeysLeadToTheEndAndBackWithNoTextCutOff(Path file) throws Exception {
     present(Files.readString(file));
     assertThat(clipped).isEmpty();

@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -42,6 +43,7 @@ class LinkClicksOnScreenTest {
 
   @ParameterizedTest
   @EnumSource(names = {"LECTURE", "EXPLORE"})
+  @Sweep.Sample(every = 2)
   void everyClickDuringAnUpdateTogglesItsLinkAndNothingElse(DetailLevel level) {
     var seed = Long.getLong("seed", System.nanoTime());
     System.out.println("LinkClicksOnScreenTest: -Dseed=" + seed);

@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.ui.graph.GraphView;
@@ -32,6 +33,7 @@ class LinksOnScreenTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  @Sweep.Sample(every = 3)
   void afterARandomSplitLinksAvoidCardsAndTakeTheirClicks(long seed) {
     var random = new Random(seed);
     var count = 5 + (int) (seed * 3 % 8);

@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -23,6 +24,7 @@ class MessageBarOnScreenTest {
 
   @ParameterizedTest
   @CsvSource({"1024, false, en", "1024, true, de", "1366, true, tr", "1920, false, de"})
+  @Sweep.Sample(from = 2, every = 4)
   void theHeadlineKeepsItsSizeAndIsNotCut(int width, boolean isCompared, String language) {
     var model = lab.viewModel();
     lab.run(() -> {

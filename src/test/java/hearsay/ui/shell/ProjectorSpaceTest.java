@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -22,6 +23,7 @@ class ProjectorSpaceTest {
   /// The headless screen is too low for 1080 lines.
   @ParameterizedTest
   @CsvSource({"1920, 960", "1366, 768"})
+  @Sweep.Sample(from = 2, every = 2)
   void countersDoNotShrink(int width, int height) {
     lab.increment();
     resize(width, height);

@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import javafx.scene.input.KeyCode;
 import javafx.scene.shape.Line;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,7 @@ class SplitHintOnScreenTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 5, 12, 50})
+  @Sweep.Sample(from = 2, every = 4)
   void aDragAlongTheStrokeSplitsTheNetwork(int nodes) {
     resize(nodes);
     var stroke = awaitStillStroke();

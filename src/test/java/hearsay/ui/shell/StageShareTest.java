@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
@@ -42,6 +43,7 @@ class StageShareTest {
 
   @ParameterizedTest
   @EnumSource(DetailLevel.class)
+  @Sweep.Sample(every = 2)
   void noModeMovesTheStage(DetailLevel level) {
     var model = lab.viewModel();
     lab.run(() -> model.appearance().levelProperty().set(level));
@@ -89,6 +91,7 @@ class StageShareTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"one-click", "vector-clocks"})
+  @Sweep.Sample(every = 2)
   void aLessonLeavesTheStageItsShare(String id) {
     var lessons = lab.viewModel().lessons();
     var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();

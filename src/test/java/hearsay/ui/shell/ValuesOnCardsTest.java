@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.NodeNames;
@@ -38,6 +39,7 @@ class ValuesOnCardsTest {
     "dense, LECTURE, true, 1000, 700, 1",
     "small, EXPLORE, false, 800, 600, 1.25"
   })
+  @Sweep.Sample(every = 3)
   void everyValueIsWhole(
       String kind, DetailLevel level, boolean isProjector, int width, int height, double zoom) {
     lab.run(() -> {

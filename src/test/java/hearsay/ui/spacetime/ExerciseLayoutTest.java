@@ -2,6 +2,7 @@ package hearsay.ui.spacetime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Checks that the layout copes with generated problems, which never consult it.
 @Tag("long")
 class ExerciseLayoutTest {
-  private static final int PROBLEMS = Integer.getInteger("problems", 4);
+  private static final int PROBLEMS = Integer.getInteger("problems", Sweep.IS_WHOLE ? 4 : 1);
 
   /// The diagram's size in the smallest window, and on three common screens.
   private static final int[][] SIZES = {{800, 290}, {1024, 470}, {1366, 500}, {1920, 780}};

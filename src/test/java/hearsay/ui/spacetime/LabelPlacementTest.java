@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.SPACETIME;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Session;
 import hearsay.journal.spacetime.Arrow;
@@ -49,6 +50,7 @@ class LabelPlacementTest {
   @ParameterizedTest
   @MethodSource("rules")
   @Tag("long")
+  @Sweep.WholeOnly
   void everyLabelOfManyRandomStoriesHasAClearPlace(Rule rule) throws Exception {
     for (int i = 1; i <= 6; i++) {
       check(rule, 100 * i + rules().indexOf(rule));

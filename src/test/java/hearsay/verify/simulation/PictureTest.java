@@ -2,6 +2,7 @@ package hearsay.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Hindsight;
@@ -14,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// acts, what is lost stays lost. `-Dpictures=5000` tries so many runs under each rule.
 @Tag("long")
 class PictureTest {
-  private static final int RUNS = Integer.getInteger("pictures", 16);
+  private static final int RUNS = Integer.getInteger("pictures", Sweep.IS_WHOLE ? 16 : 4);
 
   /// Nodes that add up flood each other; the beginning shows it.
   private static final int MAX_ENTRIES = 2_000;

@@ -6,6 +6,7 @@ import static hearsay.engine.node.quorum.ConsistencyLevel.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
@@ -33,7 +34,7 @@ class QuorumSimulationTest {
   @Tag("long")
   void randomSchedulesKeepEveryGuaranteeAndReachEveryTarget() {
     var batch = new SimulationBatch(Constraints.QUORUMS);
-    long schedules = Long.getLong("schedules", System.getenv("CI") == null ? 300 : 3_000);
+    long schedules = Long.getLong("schedules", Sweep.IS_WHOLE ? 3_000 : 300);
 
     Seeds.from(0, schedules).parallel().forEach(batch::run);
 

@@ -3,6 +3,7 @@ package hearsay.verify.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.fault.LinkFaults;
@@ -30,9 +31,8 @@ import org.junit.jupiter.api.Test;
 class SimulationTest {
   private static final long SECOND = 1_000_000_000;
 
-  /// All of them where a build server has the time; anywhere with `-Dschedules=10000`.
-  private static final long SCHEDULES =
-      Long.getLong("schedules", System.getenv("CI") == null ? 300 : 10_000);
+  /// `-Dschedules` sets another number.
+  private static final long SCHEDULES = Long.getLong("schedules", Sweep.IS_WHOLE ? 10_000 : 300);
 
   @Test
   @Tag("long")

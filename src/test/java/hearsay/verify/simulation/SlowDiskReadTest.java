@@ -2,6 +2,7 @@ package hearsay.verify.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
@@ -32,6 +33,7 @@ class SlowDiskReadTest {
     "3, majority, 4, 3, 1",
     "5, majority, 4, 1, 1"
   })
+  @Sweep.Sample(every = 3)
   void readsTakeFewRoundsAndWritesKeepTheirRate(
       int nodes, String w, int writersPerNode, int readers, int diskMillis) {
     var level = ConsistencyLevel.parse(w).orElseThrow();

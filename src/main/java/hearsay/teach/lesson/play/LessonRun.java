@@ -1,5 +1,6 @@
 package hearsay.teach.lesson.play;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterFactory;
@@ -13,9 +14,10 @@ import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleConsumer;
 
 /// A headless run of a lesson's solutions on a dedicated cluster. To speed up the run, the message
@@ -37,6 +39,7 @@ public final class LessonRun {
   private final Lesson lesson;
   private final long hopNanos;
   private final LessonStage cluster;
+  private final Scheduler scheduler;
   private final LessonPlayer player;
   private final List<RunReport.QuestionResult> questions = new ArrayList<>();
   private final List<RunReport.Unmet> unmet = new ArrayList<>();
@@ -52,7 +55,8 @@ public final class LessonRun {
     this.lesson = lesson;
     this.hopNanos = hopNanos;
     this.cluster = cluster;
-    this.player = new LessonPlayer(lesson, cluster, System.nanoTime());
+    this.scheduler = lesson.setup().host().scheduler();
+    this.player = new LessonPlayer(lesson, cluster, scheduler.nanoTime());
   }
 
   /// Runs the whole lesson, which takes a few seconds. Several runs may execute concurrently.
@@ -90,13 +94,13 @@ public final class LessonRun {
     while (player.progress().phase() != Phase.FINISHED) {
       progress.accept((pageNumber() - 1.0) / lesson.pages().size());
       advance();
-      player.pulse(System.nanoTime());
+      player.pulse(scheduler.nanoTime());
     }
   }
 
   private RunReport play() {
     while (player.progress().phase() != Phase.FINISHED) {
-      player.pulse(System.nanoTime());
+      player.pulse(scheduler.nanoTime());
       advance();
     }
     awaitPropagation();
@@ -112,27 +116,27 @@ public final class LessonRun {
   /// deliver an update, so the wait also ends once the lesson's claims hold and the replicas have
   /// stopped changing.
   private void awaitPropagation() {
-    var changedNanos = System.nanoTime();
+    var changedNanos = scheduler.nanoTime();
     var end = changedNanos + Page.WAIT_TIMEOUT.toNanos();
     var known = replicaStates();
     while (!isSettled()) {
-      if (System.nanoTime() - changedNanos > QUIET_NANOS && isEachClaimHeld()) {
+      if (scheduler.nanoTime() - changedNanos > QUIET_NANOS && isEachClaimHeld()) {
         return;
       }
-      if (System.nanoTime() - end > 0) {
+      if (scheduler.nanoTime() - end > 0) {
         recordUnmet(Texts.of(LessonRun.class).get("end.timeout", Page.WAIT_TIMEOUT.toSeconds()));
         return;
       }
-      LockSupport.parkNanos(PULSE_NANOS);
+      pause();
       if (!replicaStates().equals(known)) {
         known = replicaStates();
-        changedNanos = System.nanoTime();
+        changedNanos = scheduler.nanoTime();
       }
     }
   }
 
   private boolean isSettled() {
-    player.pulse(System.nanoTime());
+    player.pulse(scheduler.nanoTime());
     return Expression.SETTLED.holds(player.snapshots());
   }
 
@@ -188,14 +192,19 @@ public final class LessonRun {
   }
 
   private void await() {
-    var begin = System.nanoTime();
+    var begin = scheduler.nanoTime();
     if (shouldGiveUp()) {
       recordUnmet(player.explainUnmet());
       player.skip();
     } else {
-      LockSupport.parkNanos(PULSE_NANOS);
-      waitedNanos += System.nanoTime() - begin;
+      pause();
+      waitedNanos += scheduler.nanoTime() - begin;
     }
+  }
+
+  /// Waits for one pulse. Unlike [Scheduler#sleep], waiting for a future does not poll.
+  private void pause() {
+    var _ = scheduler.await(new CompletableFuture<>(), Duration.ofNanos(PULSE_NANOS));
   }
 
   private boolean shouldGiveUp() {

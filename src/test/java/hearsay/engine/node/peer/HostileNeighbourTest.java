@@ -4,6 +4,7 @@ import static hearsay.engine.node.Nodes.INTERVAL;
 import static hearsay.engine.node.Nodes.address;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.contract.HeldEntries;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -41,6 +42,7 @@ class HostileNeighbourTest {
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
   @Tag("long")
+  @Sweep.Sample(every = 6)
   void besideAStrangerNewsArrivesAndAllNodesAgree(long seed) {
     var random = new Random(seed);
     var cluster = new SimulatedCluster(Rule.PN, 3 + random.nextInt(4), seed);

@@ -10,7 +10,7 @@ import hearsay.teach.lesson.Page.Form;
 import hearsay.teach.lesson.Page.Task.Question;
 import hearsay.teach.lesson.Page.Task.Turn;
 import hearsay.teach.lesson.expression.Value;
-import hearsay.teach.lesson.play.LessonRun;
+import hearsay.teach.lesson.play.MemoryLessons;
 import hearsay.teach.lesson.play.RunReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +109,7 @@ class CoreLessonsTest {
       pages.add(
           new Page(page.text(), page.unlocks(), page.entryCommands(), page.ready(), repeated));
 
-      assertThat(LessonRun.play(next.with(next.setup(), pages), seed).unmet())
+      assertThat(MemoryLessons.play(next.with(next.setup(), pages), seed).unmet())
           .as("the solution of seed %d", seed)
           .extracting(RunReport.Unmet::page)
           .containsExactly(index + 1);
@@ -118,7 +118,7 @@ class CoreLessonsTest {
 
   /// Plays the lesson, and returns the answers to its questions by page.
   private static Map<Integer, Value> answers(Lesson lesson, long seed) throws IOException {
-    var report = LessonRun.play(lesson, seed);
+    var report = MemoryLessons.play(lesson, seed);
     assertThat(report.isSuccess()).as("seed %d: %s", seed, report).isTrue();
     var answers = new HashMap<Integer, Value>();
     report.questions().forEach(result -> answers.put(result.page(), result.key().right()));

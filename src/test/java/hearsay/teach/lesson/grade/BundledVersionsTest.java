@@ -2,6 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page.Task;
@@ -12,7 +13,7 @@ import hearsay.teach.lesson.grade.Grade.Status;
 import hearsay.teach.lesson.grade.SavedAnswers.Result;
 import hearsay.teach.lesson.grade.SavedAnswers.Work;
 import hearsay.teach.lesson.play.AnswerKey;
-import hearsay.teach.lesson.play.LessonRun;
+import hearsay.teach.lesson.play.MemoryLessons;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,6 +112,20 @@ class BundledVersionsTest {
     }
   }
 
+  @ParameterizedTest
+  @MethodSource("changedWithAttempts")
+  void everyChangedVersionIsKept(Path file) throws IOException {
+    var released = read(file);
+    var kept = new ArrayList<List<Object>>();
+    for (var text : BundledVersions.texts(released.id())) {
+      kept.addAll(identities(LessonFile.read(text, released.id(), SEED).lesson().orElseThrow()));
+    }
+
+    assertThat(kept)
+        .withFailMessage("%s is not kept in %s", file, KEPT)
+        .contains(identities(released).getLast());
+  }
+
   /// The releases before saved answers kept no attempts either.
   static Stream<Path> changedWithAttempts() throws IOException {
     return changed().stream().filter(BundledVersionsTest::savesAnswers);
@@ -146,6 +161,7 @@ class BundledVersionsTest {
 
   @ParameterizedTest
   @MethodSource("changed")
+  @Sweep.Sample(every = 12)
   void workForAnEarlierVersionGetsNoFalseMark(Path file) throws IOException {
     var lesson = read(file);
     var keys = keys(lesson);
@@ -187,6 +203,7 @@ class BundledVersionsTest {
 
   @ParameterizedTest
   @MethodSource("revised")
+  @Sweep.Sample(every = 8)
   void rightAnswersTypedForTheCurrentVersionGetFullMarks(String id) throws IOException {
     var lesson = current(id);
     var keys = keys(lesson);
@@ -210,7 +227,7 @@ class BundledVersionsTest {
 
   private static Map<Integer, AnswerKey> keys(Lesson lesson) throws IOException {
     var keys = new TreeMap<Integer, AnswerKey>();
-    LessonRun.play(lesson, SEED).questions().forEach(it -> keys.put(it.page(), it.key()));
+    MemoryLessons.play(lesson, SEED).questions().forEach(it -> keys.put(it.page(), it.key()));
     return keys;
   }
 

@@ -2,6 +2,7 @@ package hearsay.teach.lesson.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.LessonRun;
 import java.io.IOException;
@@ -21,6 +22,7 @@ class QuorumLessonsTest {
         "last-ticket",
         "crashed-or-cut-off"
       })
+  @Sweep.Sample(every = 3)
   void onlyACompleteRunGetsFullMarks(String id) throws IOException {
     var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
     var run = LessonRun.record(lesson, 1, _ -> {});

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Every lesson that comes with the program keeps its word, on real clusters. They are played
-/// several at a time, as most of a run is waiting.
+/// Every lesson that comes with the program keeps its word. The first seed is played on TCP,
+/// several lessons at a time, as most of such a run is waiting. All else is played in memory.
 @Tag("long")
 class BuiltInLessonsTest {
   /// More of them: `-Dlesson.seeds=20`.
@@ -53,7 +53,12 @@ class BuiltInLessonsTest {
     for (var id : lessons()) {
       var lesson = read(id, 1);
       var seeds =
-          LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> run(read(id, seed), seed)).toList();
+          LongStream.rangeClosed(1, SEEDS)
+              .mapToObj(seed ->
+                  seed == 1
+                      ? CLASSROOMS.submit(() -> LessonRun.play(lesson, 1))
+                      : run(read(id, seed), seed))
+              .toList();
       var wrongs =
           lesson.failingScenarios().stream()
               .map(wrong -> run(wrong.scenario().applyTo(lesson), 1))
@@ -77,7 +82,7 @@ class BuiltInLessonsTest {
     for (var page = 0; page < lesson.pages().size(); page++) {
       if (lesson.pages().get(page).task() instanceof Page.Task.Turn turn
           && !turn.notEnough().isEmpty()) {
-        assertThat(LessonRun.play(lesson.withPartialSolution(page), 1).unmet())
+        assertThat(MemoryLessons.play(lesson.withPartialSolution(page), 1).unmet())
             .extracting(unmet -> unmet.page())
             .contains(page + 1);
       }
@@ -95,7 +100,7 @@ class BuiltInLessonsTest {
   }
 
   private static Future<RunReport> run(Lesson lesson, long seed) {
-    return CLASSROOMS.submit(() -> LessonRun.play(lesson, seed));
+    return CLASSROOMS.submit(() -> MemoryLessons.play(lesson, seed));
   }
 
   /// Of a question to choose from; none on other pages.

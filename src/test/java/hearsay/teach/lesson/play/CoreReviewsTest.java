@@ -48,7 +48,7 @@ class CoreReviewsTest {
   void eachQuestionAndTaskHasTheSameSolutionAsInTheWholeLesson(String id) throws IOException {
     var lesson = lesson(id);
     var answers = new HashMap<Integer, Value>();
-    LessonRun.play(lesson, SEED)
+    MemoryLessons.play(lesson, SEED)
         .questions()
         .forEach(it -> answers.put(it.page(), it.key().right()));
     var asked =

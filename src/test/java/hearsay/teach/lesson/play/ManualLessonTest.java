@@ -140,7 +140,7 @@ class ManualLessonTest {
         """;
     var lesson = LessonFile.read(SmallLesson.of("nodes: 3", steps), "small.yaml", 1).lesson();
 
-    assertThat(LessonRun.play(lesson.orElseThrow(), 1)).matches(RunReport::isSuccess);
+    assertThat(MemoryLessons.play(lesson.orElseThrow(), 1)).matches(RunReport::isSuccess);
   }
 
   @ParameterizedTest

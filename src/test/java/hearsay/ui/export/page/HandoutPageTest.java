@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -294,6 +295,7 @@ class HandoutPageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "gossip", "time", "inside"})
+  @Sweep.Sample(from = 3, every = 4)
   void aBundledLectureIsLegibleOnPaperAndOnAPhone(String name) throws Exception {
     var page = browser.export(Path.of("assets/lectures", name + ".story"));
     assertThat(Files.size(page)).isLessThan(1_000_000);

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
@@ -81,6 +82,7 @@ class LecturePageTest {
     "exercises/lamport, LAMPORT",
     "exercises/causal, VERSION"
   })
+  @Sweep.Sample(every = 4)
   void eachPressShowsWhatTheWindowShowsAndFitsEverySize(
       String name, EventLabels labels, @TempDir Path directory) throws Exception {
     var file = Path.of("assets", name + ".story");

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.ui.draw.SvgSurface;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -114,6 +115,7 @@ class LinksPageTest {
 
   @ParameterizedTest
   @CsvSource({"true, light", "true, dark", "false, light", "false, dark"})
+  @Sweep.Sample(every = 3)
   void aSitesLinksLeadOnFromTheEndAndHomeFromEveryPress(boolean hasScore, String colours)
       throws Exception {
     var page = browser.export(hasScore ? LECTURE : "n1+1");

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.TypedStory;
@@ -132,6 +133,7 @@ class PagePlayerTest {
 
   @ParameterizedTest
   @CsvSource({"true, light", "false, dark"})
+  @Sweep.Sample(every = 2)
   void aLongExperimentCanBeReplayedAndShowsItsProgressWithoutMovingAnything(
       boolean isByTouch, String colours) throws Exception {
     var places = "JSON.stringify([graph, message].map(it => it.getBoundingClientRect()))";

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -93,6 +94,7 @@ class PhonePageTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"replicas", "gossip", "time", "inside"})
+  @Sweep.Sample(from = 2, every = 4)
   void everyPressOfALectureIsLegibleAndAccessibleWithoutScrolling(String name) throws Exception {
     browser.open(browser.export(Path.of("assets/lectures", name + ".story")), "");
 
@@ -127,6 +129,7 @@ class PhonePageTest {
             + " everything",
         "nodes 2; n1+1>m1 n1+1>m2 n1+1>m3 n1+1>m4 n1+1>m5 n1+1>m6 n1+1>m7 n1+1>m8 n1+1>m9"
       })
+  @Sweep.Sample(every = 2)
   void aCrowdedGraphLeavesOutDetailInsteadOfShrinking(String story) throws Exception {
     browser.open(browser.export(story), "");
 

@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.docs.Site;
 import hearsay.story.BundledLecture;
 import hearsay.teach.course.Course;
@@ -75,6 +76,7 @@ class SiteTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void strangerAnswersAtOnceCorrectsAMissAndReachesTheNextLecture() throws Exception {
     browser.prefer("no-preference", "light");
     browser.open(site);

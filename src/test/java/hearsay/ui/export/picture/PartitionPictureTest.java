@@ -2,6 +2,7 @@ package hearsay.ui.export.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Session;
 import hearsay.ui.draw.Palette;
@@ -34,6 +35,7 @@ class PartitionPictureTest {
 
   @ParameterizedTest
   @MethodSource("splits")
+  @Sweep.Sample(from = 3, every = 13)
   void everyFormatShowsEachIsland(String split, @TempDir Path folder) throws IOException {
     var journal = new Journal(() -> 0);
     Splits.world(split).click("n1").entriesSince(0).forEach(entry -> journal.append(entry.event()));

@@ -2,6 +2,7 @@ package hearsay.ui.graph.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.Group;
@@ -41,6 +42,7 @@ class ArrangementTest {
   @ParameterizedTest
   @MethodSource("randomSplits")
   @Tag("long")
+  @Sweep.Sample(every = 4)
   void eachSideOfARandomSplitIsOneIsland(String split) {
     var now = Splits.world(split).snapshot();
 

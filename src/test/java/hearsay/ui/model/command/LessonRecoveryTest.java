@@ -2,6 +2,7 @@ package hearsay.ui.model.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.teach.lesson.AlternativeSetup;
@@ -37,6 +38,7 @@ class LessonRecoveryTest {
   @ParameterizedTest
   @MethodSource("lessonsWithTurns")
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void showMeReachesEveryGoalAfterWrongMoves(String id) throws IOException {
     try (var user = new LessonDriver(id)) {
       user.play(turn -> {

@@ -3,6 +3,7 @@ package hearsay.ui.model.editor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.cluster.MemoryHost;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -47,6 +48,7 @@ class RandomEditsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("quickSeeds")
+  @Sweep.Sample(every = 2)
   void textPlaysTheRunOnTheStage(long seed) throws Exception {
     check(seed);
   }
@@ -54,6 +56,7 @@ class RandomEditsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("furtherSeeds")
   @Tag("long")
+  @Sweep.Sample(every = 10)
   void textPlaysTheRunOnTheStageForFurtherSeeds(long seed) throws Exception {
     check(seed);
   }

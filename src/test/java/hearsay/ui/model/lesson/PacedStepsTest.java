@@ -2,6 +2,7 @@ package hearsay.ui.model.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Step;
 import hearsay.journal.text.StepText;
@@ -93,6 +94,7 @@ class PacedStepsTest {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"stale-read", "new-then-old", "crash-and-recover", "never-forgets"})
+  @Sweep.Sample(every = 4)
   void theAnswersAreThoseOfAHeadlessRun(String id) throws IOException {
     var lesson = ReleasedLessons.of(id);
     var expected = LessonRun.play(lesson, 1).questions();

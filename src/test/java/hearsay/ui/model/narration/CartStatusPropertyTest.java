@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
@@ -44,6 +45,7 @@ class CartStatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void everyKindOfClaimHoldsInManyRuns() {
     checkSeeds(RUNS);
 

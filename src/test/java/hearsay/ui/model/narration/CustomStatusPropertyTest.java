@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.ui.model.narration.CustomRun.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Item;
@@ -49,6 +50,7 @@ class CustomStatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void aRightRuleIsNeverBlamedInManyRuns() {
     checkAll(rightRules(), RUNS);
 
@@ -68,6 +70,7 @@ class CustomStatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void everyKindOfDefectIsTheHeadlineInManyRuns() {
     checkAll(wrongRules(), RUNS);
 

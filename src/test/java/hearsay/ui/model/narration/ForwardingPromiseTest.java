@@ -5,6 +5,7 @@ import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.StepRunner;
@@ -132,6 +133,7 @@ class ForwardingPromiseTest {
 
   @Tag("long")
   @Test
+  @Sweep.WholeOnly
   void everyPromiseIsKeptAfterRandomCutsHealsAndUpdates() throws IOException {
     var checked = new HashSet<String>();
     for (long seed : Seeds.from(1, 120).toArray()) {

@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
@@ -71,6 +72,7 @@ class ManualStatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void everyKindOfClaimHoldsInManyRuns() throws IOException {
     checkSeeds(RUNS);
 

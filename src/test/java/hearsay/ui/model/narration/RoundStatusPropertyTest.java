@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.StepRunner;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 /// states, and predictions against what the nodes go on to do.
 @Tag("long")
 class RoundStatusPropertyTest {
-  private static final int RUNS = Integer.getInteger("schedules", 60);
+  private static final int RUNS = Integer.getInteger("schedules", Sweep.IS_WHOLE ? 60 : 10);
   private static final int STEPS = 25;
   private static final Audience USER = new Audience(true, Set.of(), Optional.empty());
 
@@ -66,6 +67,10 @@ class RoundStatusPropertyTest {
       }
     }
 
+    assertThat(seen).doesNotContain(ClusterClaim.Reconnected.class);
+    if (!Sweep.IS_WHOLE) {
+      return; // a sample does not reach every kind
+    }
     assertThat(seen)
         .containsAll(List.of(Principle.values()))
         .contains(
@@ -78,8 +83,7 @@ class RoundStatusPropertyTest {
             RoundClaim.LeftBehind.class,
             RoundClaim.StoppedApart.class,
             ClusterClaim.Down.class,
-            ClusterClaim.Restarted.class)
-        .doesNotContain(ClusterClaim.Reconnected.class);
+            ClusterClaim.Restarted.class);
   }
 
   private static GossipMode mode(Rule rule, SplittableRandom random) {

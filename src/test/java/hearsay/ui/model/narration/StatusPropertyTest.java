@@ -2,6 +2,7 @@ package hearsay.ui.model.narration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
@@ -42,6 +43,7 @@ class StatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void everyKindOfClaimHoldsInManyRuns() {
     playSeeds(RUNS);
 

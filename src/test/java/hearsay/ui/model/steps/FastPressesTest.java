@@ -2,6 +2,7 @@ package hearsay.ui.model.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.Host;
@@ -53,6 +54,7 @@ class FastPressesTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Sweep.Sample(every = 6)
   void pressesMadeWithoutWaitingGiveTheSameRun(int seed) throws IOException {
     var random = new SplittableRandom(seed);
     var presses = Stream.generate(() -> randomPress(random)).limit(PRESSES).toList();

@@ -3,6 +3,7 @@ package hearsay.ui.model.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
@@ -78,6 +79,7 @@ class SameEndingTest {
 
   @RepeatedTest(60)
   @Tag("long")
+  @Sweep.Sample(every = 4)
   void messageThatWasSentOutlivesItsSendersCrashOnRealSockets() throws Exception {
     var story = "nodes 2; manual off; n1+1; meanwhile crash n1";
     assertThat(recorded(story, ClusterSettings.of(1))).isEqualTo("n1 down, n2 1");
@@ -97,6 +99,7 @@ class SameEndingTest {
   @ParameterizedTest
   @MethodSource("seeds")
   @Tag("long")
+  @Sweep.Sample(every = 4)
   void randomStoryEndsTheSameOnEveryStage(long seed) throws Exception {
     var endings = new LinkedHashMap<String, String>();
     for (var stage : STAGES) {

@@ -2,6 +2,7 @@ package hearsay.ui.model.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Texts;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
@@ -276,6 +277,7 @@ class ScenesTest {
   @ParameterizedTest
   @CsvSource({"300, 9", "25, 12"})
   @Tag("long")
+  @Sweep.Sample(from = 2, every = 2)
   void replacedRunsAreFreed(int roundsPerScene, int kept) {
     var journals = Collections.newSetFromMap(new WeakHashMap<Journal, Boolean>());
     for (int round = 0; round < 300; round++) {

@@ -2,6 +2,7 @@ package hearsay.ui.model.steps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.Host;
@@ -82,6 +83,7 @@ class StepsPropertyTest {
 
   @ParameterizedTest(name = "{0}, seed {1}")
   @MethodSource("modesAndSeeds")
+  @Sweep.Sample(every = 3)
   void backAndNextAgreeWithARunOfTheStepsThatRemain(Mode mode, int seed) throws IOException {
     host = seed == 1 ? Host.SYSTEM : new MemoryHost(seed);
     var random = new Random(31L * seed + mode.name().hashCode());

@@ -9,6 +9,7 @@ import static hearsay.verify.rule.check.SampleRules.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
+import hearsay.Sweep;
 import hearsay.verify.rule.check.CheckOutcome.Broken;
 import hearsay.verify.rule.check.CheckOutcome.CheckByHand;
 import hearsay.verify.rule.check.CheckOutcome.Doubt;
@@ -97,6 +98,7 @@ class ConfirmationTest {
 
   @ParameterizedTest
   @MethodSource("correctRules")
+  @Sweep.Sample(every = 7)
   void ruleThatOnlyItsCopiesBreakMustBeCheckedByHand(Doubt doubt, String source) throws Exception {
     var outcome = (CheckByHand) check(folder, source);
 
@@ -146,6 +148,7 @@ class ConfirmationTest {
 
   @ParameterizedTest
   @MethodSource("wrongRules")
+  @Sweep.Sample(every = 3)
   void wrongRuleIsBrokenEvenIfItsCopiesDiffer(String witness, String source) throws Exception {
     assertThat(((Broken) check(folder, source)).witness().story()).hasToString(witness);
   }

@@ -11,6 +11,7 @@ import static hearsay.verify.rule.check.SampleRules.with;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import hearsay.Sweep;
 import hearsay.verify.rule.Property;
 import hearsay.verify.rule.check.CheckOutcome.Broken;
 import java.nio.file.Path;
@@ -87,6 +88,7 @@ class HintsTest {
 
   @ParameterizedTest(name = "{index}: {0}")
   @MethodSource("mistakesInShortStories")
+  @Sweep.Sample(every = 3)
   void hintNamesWhatTheRuleDoesWrong(String key, Property property, String source)
       throws Exception {
     var broken = (Broken) check(folder, source);

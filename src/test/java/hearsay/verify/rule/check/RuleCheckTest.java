@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import hearsay.Sweep;
 import hearsay.base.text.Texts;
 import hearsay.engine.rule.RuleFault.Kind;
 import hearsay.verify.rule.Property;
@@ -134,6 +135,7 @@ class RuleCheckTest {
   @ParameterizedTest(name = "{index}: {0} breaks {1}")
   @MethodSource("wrongRules")
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void commonMistakeGetsAWitnessAndALaw(String story, Property property, String source)
       throws Exception {
     var broken = (Broken) check(source);

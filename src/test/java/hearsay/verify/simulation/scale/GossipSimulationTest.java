@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import hearsay.Sweep;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.verify.simulation.scale.GossipSimulation.Outcome;
@@ -60,6 +61,7 @@ class GossipSimulationTest {
     "1000, 0, 18.0, 13.7, 9.1",
     "100, 0.3, 16.6, 20.7, 10.4"
   })
+  @Sweep.Sample(every = 2)
   void meanRoundsMatchAnIndependentModel(
       int nodes, double loss, double push, double pull, double pushPull) {
     assertThat(rounds(GossipStyle.PUSH, nodes, loss)).isCloseTo(push, withinPercentage(3));
