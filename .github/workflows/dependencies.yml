@@ -1,4 +1,4 @@
-# Checks for newer dependencies and known vulnerabilities, and runs the long tests with fresh seeds.
+# Checks for newer dependencies and known vulnerabilities, and runs all of CI with fresh seeds.
 name: weekly
 on:
   schedule:
@@ -38,9 +38,9 @@ jobs:
         with:
           scan-args: --lockfile=target/bom.json
 
-  long-tests:
+  whole:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 240
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -50,6 +50,11 @@ jobs:
           distribution: temurin
           java-version: '25'
           cache: maven
+      - name: install Node.js and actionlint
+        run: |
+          "$CONDA/bin/conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" \
+            --override-channels --channel conda-forge nodejs=26 actionlint
+          echo "$RUNNER_TEMP/tools/bin" >>"$GITHUB_PATH"
       - name: choose the seeds
         env:
           CHOSEN: ${{ inputs.seed }}
@@ -57,6 +62,6 @@ jobs:
           seed=${CHOSEN:-$(date +%s)}
           echo "MAVEN_ARGS=-B -ntp -DfirstSeed=$seed -Dseed=$seed" >>"$GITHUB_ENV"
           echo "To repeat a test of this run, add -DfirstSeed=$seed -Dseed=$seed." | tee -a "$GITHUB_STEP_SUMMARY"
-      - run: ./mvnw -Plong verify
+      - run: .ci/run --whole
       - run: ./mvnw test -Dtest='RandomPressesTest#randomPressesKeepTheInvariants' -Dsequences=300
         if: ${{ !cancelled() }}
