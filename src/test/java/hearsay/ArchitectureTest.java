@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// The rooms of the house and which doors are open. A rule for a room without classes fails.
+@Tag("long")
 class ArchitectureTest {
   private static final List<String> PURE =
       List.of(
@@ -256,7 +257,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void packagesFormNoCycles() {
     check(
         slices()
@@ -323,7 +323,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void javaFxStaysInTheLabAndItsViews() {
     check(
         noClasses()
@@ -362,7 +361,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void threadsStartOnlyWhereTheyAreOwned() {
     check(
         noClasses()
@@ -376,7 +374,6 @@ class ArchitectureTest {
   }
 
   @Test
-  @Tag("long")
   void consoleAndExitBelongToTheCommands() {
     check(
         noClasses()

@@ -3,6 +3,7 @@ package hearsay.ui.model.narration;
 import static hearsay.ui.model.narration.CustomRun.NODES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Item;
@@ -50,6 +51,7 @@ class CustomStatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void aRightRuleIsNeverBlamedInManyRuns() {
     checkAll(rightRules(), RUNS);
 
@@ -69,6 +71,7 @@ class CustomStatusPropertyTest {
   }
 
   @Test
+  @Sweep.WholeOnly
   void everyKindOfDefectIsTheHeadlineInManyRuns() {
     checkAll(wrongRules(), RUNS);
 
