@@ -41,6 +41,9 @@ final class HeardStage implements LessonCluster, AutoCloseable {
       settings = settings.withDiscovery(new DiscoveryChoice.Embedded(0));
     }
     cluster = Cluster.start(settings);
+    if (lesson.hasExternalNodes()) {
+      cluster.awaitDiscovery(); // before work() freezes the clock
+    }
   }
 
   /// @param told what is heard of each command
