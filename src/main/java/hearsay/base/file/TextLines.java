@@ -1,4 +1,5 @@
 package hearsay.base.file;
+import java.util.regex.Pattern;
 
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
@@ -19,8 +20,10 @@ public final class TextLines {
   private static final int MAX_MARK_BYTES = 4;
   private static final int BUFFER_CHARS = 1 << 13;
 
-  /// The decoder's stand-in for invalid bytes. Unlike U+FFFD, it is no character of a valid text.
-  private static final String INVALID = "\uffff";
+  /// The decoder's stand-in for invalid bytes. No valid text has an unpaired surrogate.
+  private static final String INVALID = "\udc00";
+
+  private static final Pattern UNPAIRED = Pattern.compile("\\x{dc00}");
 
   public enum Flaw {
     NONE,
@@ -91,7 +94,7 @@ public final class TextLines {
   private Line finish(String chars) {
     // Concatenated files have byte order marks at the start of later lines too.
     var text = chars.startsWith("\ufeff") ? chars.substring(1) : chars;
-    var flaw = text.contains(INVALID) ? Flaw.NOT_UTF_8 : Flaw.NONE;
-    return new Line(++number, text.replace(INVALID, "\ufffd"), flaw);
+    var shown = text.contains(INVALID) ? UNPAIRED.matcher(text).replaceAll("\ufffd") : text;
+    return new Line(++number, shown, shown.equals(text) ? Flaw.NONE : Flaw.NOT_UTF_8);
   }
 }

@@ -1,4 +1,7 @@
 package hearsay.journal.file;
+import hearsay.base.file.TextLines;
+import java.util.zip.ZipException;
+import java.io.EOFException;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
@@ -22,7 +25,7 @@ public final class SessionReader {
   private static final Texts TEXTS = Texts.of(SessionReader.class);
 
   /// The maximum line length, enough for the snapshot or full-mesh topology of 1,000 nodes.
-  static final int MAX_LINE_BYTES = 64 << 20;
+  static final int MAX_LINE_CHARS = 64 << 20;
 
   /// The fraction of the heap that a recording may use. The rest is needed for replaying the
   /// recording and for running a live cluster.
@@ -31,7 +34,7 @@ public final class SessionReader {
   private final StateTable states = new StateTable();
   private final MemoryBudget budget;
   private ObjectReader json;
-  private final BoundedLineReader lines;
+  private final InputStream text;
   private final List<JournalEntry> entries = new ArrayList<>();
   private @Nullable SessionHeader header;
   private @Nullable ClusterSnapshot base;
@@ -45,6 +48,7 @@ public final class SessionReader {
   public static long maxBytes() {
     return (long) (SHARE_OF_MEMORY * Runtime.getRuntime().maxMemory());
   }
+  private long lineNumber = 1;
 
   SessionReader(InputStream text, long maxMemoryBytes) {
     budget = new MemoryBudget(maxMemoryBytes);
@@ -53,25 +57,35 @@ public final class SessionReader {
             .reader()
             .withAttribute(StateTable.class, states)
             .withAttribute(MemoryBudget.class, budget);
-    lines = new BoundedLineReader(text, MAX_LINE_BYTES);
+    this.text = text;
   }
 
   public Session read() throws IOException, SessionException {
-    for (var line = lines.next(); line != null; line = lines.next()) {
-      if (Thread.currentThread().isInterrupted()) {
-        throw new InterruptedIOException("reading was cancelled");
+    try {
+      var lines = new TextLines(text, MAX_LINE_CHARS);
+      for (var line = lines.next(); line != null; line = lines.next()) {
+        if (Thread.currentThread().isInterrupted()) {
+          throw new InterruptedIOException("reading was cancelled");
+        }
+        switch (line.flaw()) {
+          case NONE -> parseLine(line.text());
+          case TOO_LONG -> throw error(TEXTS.get("line.long"));
+          case NOT_UTF_8 -> throw error(TEXTS.get("line.no_text"));
+        }
+        lineNumber++;
       }
-      try {
-        parseLine(line);
-      } catch (RuntimeException e) {
-        throw error(String.valueOf(MalformedValueException.of(e).getMessage()));
-      }
+    } catch (EOFException _) {
+      throw error(TEXTS.get("breaks_off"));
+    } catch (ZipException _) {
+      throw error(TEXTS.get("damaged"));
+    } catch (RuntimeException e) {
+      throw error(String.valueOf(MalformedValueException.of(e).getMessage()));
     }
     return session();
   }
 
   private SessionException error(String problem) {
-    return SessionException.atLine(lines.number(), problem);
+    return SessionException.atLine(lineNumber, problem);
   }
 
   private void parseLine(String line) throws SessionException {
@@ -155,7 +169,7 @@ public final class SessionReader {
               "base.other", Long.toString(snapshot.position()), Long.toString(declared.begin())));
     }
     base = snapshot;
-    replay = new ReplayCheck(snapshot, lines.number());
+    replay = new ReplayCheck(snapshot, lineNumber);
   }
 
   private void entry(JournalEntry entry, SessionHeader declared) throws SessionException {
@@ -172,7 +186,7 @@ public final class SessionReader {
       throw error(TEXTS.get("entries.many", Journal.MAX_RECORDED));
     }
     entries.add(entry);
-    check.accept(entry, lines.number());
+    check.accept(entry, lineNumber);
   }
 
   private ReplayCheck replayCheck(SessionHeader declared) throws SessionException {
@@ -181,7 +195,7 @@ public final class SessionReader {
         throw error(TEXTS.get("base.missing"));
       }
       base = ClusterSnapshot.EMPTY;
-      replay = new ReplayCheck(base, lines.number());
+      replay = new ReplayCheck(base, lineNumber);
     }
     return replay;
   }
@@ -196,7 +210,7 @@ public final class SessionReader {
     }
     var check = replayCheck(declared);
     check.finish();
-    check.explain(lines.number());
+    check.explain(lineNumber);
     isComplete = true;
   }
 

@@ -59,7 +59,7 @@ final class SessionWriter {
   }
 
   private void put(String line) throws IOException {
-    if (line.length() > SessionReader.MAX_LINE_BYTES) {
+    if (line.length() > SessionReader.MAX_LINE_CHARS) {
       throw new IOException("the cluster is too large to save as a recording");
     }
     out.write(line.getBytes(StandardCharsets.US_ASCII));

@@ -30,7 +30,7 @@ import org.pcollections.PVector;
 /// @param logTail the last [#MAX_LOG_TAIL] log records since the node started, oldest first
 /// @param writtenNanos the state's timestamp under the last-writer-wins bug, if known
 /// @param clockOffset null unless the node's clock is wrong; see [#clockOffsetMillis]
-/// @param erased true or null, so that older releases can read other nodes; see [#isErased]
+/// @param erased true, or null so that recordings omit it; see [#isErased]
 public record NodeSnapshot(
     String name,
     @Nullable PeerAddress address,

@@ -43,7 +43,7 @@ class TextFileTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"''", "a", "ab字", "a\ufffd"})
+  @CsvSource({"''", "a", "ab字", "a\ufffd", "a\uffff", "\ud83d\udc00"})
   void shortTextsAndAStoredReplacementCharacterAreValid(String text) throws IOException {
     assertThat(read(text.getBytes(UTF_8)).validText().strip()).isEqualTo(text);
   }
