@@ -1,4 +1,5 @@
 package hearsay.cluster;
+import hearsay.engine.net.http.HttpSettings;
 
 import static hearsay.cluster.Clusters.awaitConverged;
 import static hearsay.cluster.Clusters.events;
@@ -292,8 +293,7 @@ class ClusterDiscoveryTest {
   }
 
   private static DiscoveryServer elsewhere() throws IOException {
-    return DiscoveryServer.start(
-        new InetSocketAddress("127.0.0.1", 0), DiscoveryServer.DEFAULT_TTL);
+    return DiscoveryServer.start(new InetSocketAddress("127.0.0.1", 0), DiscoveryServer.DEFAULT_TTL, HttpSettings.DEFAULT);
   }
 
   @Test

@@ -1,4 +1,5 @@
 package hearsay.process;
+import hearsay.engine.net.http.HttpSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -104,7 +105,7 @@ class PlantedWireBugsTest {
     assumeTrue(ForeignNodeTest.isTherePython(), "there is no python3 here to run the example");
     var node = Files.writeString(directory.resolve("node.py"), source);
     var loopback = new InetSocketAddress("127.0.0.1", 0);
-    try (var discovery = DiscoveryServer.start(loopback, Duration.ofSeconds(5))) {
+    try (var discovery = DiscoveryServer.start(loopback, Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
       children.startOther(
           "python", List.of("python3", node.toString(), discovery.url().toString()));
       await().atMost(Duration.ofSeconds(60)).until(() -> !Api.listed(discovery.url()).isEmpty());

@@ -56,15 +56,6 @@ public sealed interface NodeObservation {
       ReplicaState after,
       @Nullable List<Handling> handled)
       implements NodeObservation {
-    public FrameHandled(
-        PeerAddress from,
-        MessageKind kind,
-        Reception reception,
-        Detail reason,
-        ReplicaState before,
-        ReplicaState after) {
-      this(from, kind, reception, reason, before, after, null);
-    }
   }
 
   /// A custom rule failed, so the node refused an update or a message.

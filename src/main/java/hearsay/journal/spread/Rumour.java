@@ -31,14 +31,6 @@ public record Rumour(
     receipts = Map.copyOf(receipts);
   }
 
-  public Rumour(
-      long position,
-      String origin,
-      Tally operation,
-      Map<String, Receipt> receipts,
-      @Nullable TraceNote note) {
-    this(position, origin, operation, receipts, note, null);
-  }
 
   /// Returns a label such as "+1 at n3".
   public String text() {

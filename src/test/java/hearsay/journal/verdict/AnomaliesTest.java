@@ -1,4 +1,5 @@
 package hearsay.journal.verdict;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -142,7 +143,7 @@ class AnomaliesTest {
       try {
         checkLessons(oracle, new Snapshots(now, Map.of(), journal));
         var is = oracle.anomalies(step.node(), items(now, step.node()));
-        checkMessageBar(step, was, is, StatusFollower.at(journal, now.position()), rule);
+        checkMessageBar(step, was, is, StatusFollower.at(journal, now.position(), Optional.empty()), rule);
       } catch (AssertionError e) {
         throw new AssertionError("step %d, %s".formatted(i + 1, step), e);
       }
@@ -325,7 +326,7 @@ class AnomaliesTest {
       reads.add(read);
 
       assertThat(
-              has(claims(StatusFollower.at(journal, now.position())), ManualClaim.NewThenOld.class))
+              has(claims(StatusFollower.at(journal, now.position(), Optional.empty())), ManualClaim.NewThenOld.class))
           .isEqualTo(isOlder);
       assertThat(Expression.parse("regressed").holds(new Snapshots(now, Map.of(), journal)))
           .isEqualTo(hasRegressed);

@@ -1,4 +1,5 @@
 package hearsay.journal.verdict;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -133,7 +134,7 @@ class PendingTieTest {
 
   private void assertPending() {
     var now = story.snapshot();
-    assertThat(StatusFollower.at(story.spread(1), now.position()).headline().kind().isWrong())
+    assertThat(StatusFollower.at(story.spread(1), now.position(), Optional.empty()).headline().kind().isWrong())
         .isFalse();
     assertThat(Convergence.of(now, Recovery.NONE).total().lost()).isEmpty();
     assertThat(VersionTie.of(now)).isEmpty();

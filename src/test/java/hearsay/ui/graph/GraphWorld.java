@@ -1,4 +1,5 @@
 package hearsay.ui.graph;
+import hearsay.ui.graph.model.CardForm;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
@@ -231,12 +232,6 @@ public final class GraphWorld {
   }
 
   public CardPlan plan() {
-    return CardLayout.plan(
-        1280,
-        650,
-        snapshot().nodes().keySet(),
-        "mesh",
-        Map.of(),
-        TextSize.of(hearsay.ui.model.settings.DetailLevel.LECTURE, false, 1));
+    return CardLayout.plan(1280, 650, snapshot().nodes().keySet(), "mesh", Map.of(), TextSize.of(hearsay.ui.model.settings.DetailLevel.LECTURE, false, 1), CardForm.COUNTER);
   }
 }

@@ -1,4 +1,5 @@
 package hearsay.ui.graph;
+import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -84,7 +85,7 @@ class ShownWaysTest {
 
   private CardPlan plan() {
     var size = TextSize.of(lab.model().appearance());
-    return CardLayout.plan(1280, 650, now().nodes().keySet(), now().topology(), Map.of(), size);
+    return CardLayout.plan(1280, 650, now().nodes().keySet(), now().topology(), Map.of(), size, CardForm.COUNTER);
   }
 
   private ClusterSnapshot now() {

@@ -77,7 +77,7 @@ class LessonFooterTest {
 
   private void show(Lesson lesson, int page, Phase phase, PageVisit visit) {
     var visits = Collections.nCopies(Math.min(page + 1, lesson.pages().size()), visit);
-    var view = new View.Playing(lesson, new Progress(page, phase, visits, false, false));
+    var view = new View.Playing(lesson, new Progress(page, phase, visits, false, false, List.of()));
     var pane = (LessonPane) lab.node("#lessonPane");
     lab.run(() -> pane.show(view));
     bounds("#lessonPane"); // the layout pass schedules the scrolling

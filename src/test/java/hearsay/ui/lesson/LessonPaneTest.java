@@ -112,7 +112,7 @@ class LessonPaneTest {
 
   private void show(Lesson lesson, int page, Phase phase, PageVisit visit) {
     List<PageVisit> visits = Collections.nCopies(page + 1, visit);
-    var view = new View.Playing(lesson, new Progress(page, phase, visits, false, false));
+    var view = new View.Playing(lesson, new Progress(page, phase, visits, false, false, List.of()));
     var pane = (LessonPane) lab.node("#lessonPane");
     lab.run(() -> pane.show(view));
     bounds("#lessonPane"); // the layout pass schedules the scrolling

@@ -50,7 +50,7 @@ class AnnouncerTest {
   }
 
   private static List<String> spoken(JournalEvent... events) {
-    return SpokenEvents.of(List.of(events), Integer.MAX_VALUE);
+    return SpokenEvents.of(List.of(events), Integer.MAX_VALUE, false);
   }
 
   @Test

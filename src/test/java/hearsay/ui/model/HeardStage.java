@@ -85,7 +85,7 @@ final class HeardStage implements LessonCluster, AutoCloseable {
             .map(JournalEntry::event)
             .filter(this::isSure)
             .toList();
-    SpokenEvents.of(events, Integer.MAX_VALUE).stream()
+    SpokenEvents.of(events, Integer.MAX_VALUE, false).stream()
         // What a node says by then may include what others told it meanwhile.
         .map(line -> isDelivery(line) ? line.replaceAll("(?<= )−?[0-9,]+$", "…") : line)
         // Nobody is first among those that are clicked at once.

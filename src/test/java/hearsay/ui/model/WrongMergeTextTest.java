@@ -1,4 +1,5 @@
 package hearsay.ui.model;
+import java.util.Optional;
 
 import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
@@ -78,7 +79,7 @@ class WrongMergeTextTest {
 
     story.heal("n2", "n3").heal("n3", "n2");
 
-    var status = StatusFollower.at(story.spread(1), story.snapshot().position());
+    var status = StatusFollower.at(story.spread(1), story.snapshot().position(), Optional.empty());
     assertThat(status.line().orElseThrow().text())
         .doesNotContain(new ClusterClaim.Reconnected().text());
   }

@@ -64,7 +64,7 @@ class DiagramViewModelTest {
   void aRumourThatIsTracedComesIntoThePicture() {
     live();
     assertThat(viewModel.visibleRange().from()).isGreaterThan(20);
-    var rumour = new Rumour(20, "n1", new Tally(1, 0), Map.of(), null);
+    var rumour = new Rumour(20, "n1", new Tally(1, 0), Map.of(), null, null);
     var all = DiagramMoment.Focus.NONE;
     var looked =
         new DiagramMoment.Focus(

@@ -37,9 +37,6 @@ public final class DiscoveryServer implements DiscoveryService {
     this.nanoClock = nanoClock;
   }
 
-  public static DiscoveryServer start(InetSocketAddress listen, Duration ttl) throws IOException {
-    return start(listen, ttl, HttpSettings.DEFAULT);
-  }
 
   /// Starts a server with no registrations.
   ///

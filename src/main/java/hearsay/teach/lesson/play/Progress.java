@@ -40,14 +40,6 @@ public record Progress(
     review = List.copyOf(review);
   }
 
-  public Progress(
-      int shownPage,
-      Phase phase,
-      List<PageVisit> visits,
-      boolean isOverdue,
-      boolean isModelAnswerShown) {
-    this(shownPage, phase, visits, isOverdue, isModelAnswerShown, List.of());
-  }
 
   /// Returns the checkpoint at which a review of some pages begins. They are counted from 1.
   public static Progress reviewOf(List<Integer> pages) {

@@ -76,16 +76,6 @@ public final class CardLayout {
     count = parts.stream().mapToInt(part -> part.names().size()).sum();
   }
 
-  /// Lays out the cards of counters.
-  public static CardPlan plan(
-      double width,
-      double height,
-      Collection<String> nodes,
-      String topology,
-      Map<String, double[]> positions,
-      TextSize text) {
-    return plan(width, height, nodes, topology, positions, text, CardForm.COUNTER);
-  }
 
   /// Lays out the nodes in an area of `width` × `height` pixels.
   ///

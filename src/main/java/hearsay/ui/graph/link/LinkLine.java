@@ -19,15 +19,6 @@ public record LinkLine(
     LinkDegradation degradation,
     boolean isEncrypted) {
 
-  public LinkLine(
-      Link pair,
-      Route route,
-      LinkState forward,
-      LinkState backward,
-      LinkWeight weight,
-      LinkDegradation degradation) {
-    this(pair, route, forward, backward, weight, degradation, false);
-  }
 
   boolean isStrong() {
     return weight.compareTo(LinkWeight.FAINT) > 0;

@@ -21,9 +21,6 @@ public record Badge(
     boolean isNewThenOld,
     Optional<Long> timerStartNanos,
     List<String> answeredBy) {
-  public Badge(ClientRequest request, boolean isFaded) {
-    this(request, isFaded, false, Optional.empty(), List.of());
-  }
 
   static Badge of(
       ClientRequest request, boolean isFaded, ClusterSnapshot now, RecentEvents recent) {

@@ -68,10 +68,6 @@ public final class SpokenEvents {
             && it.reception() == Reception.REFUSED);
   }
 
-  /// Describes the events in order, and returns at most the last `limit` sentences.
-  public static List<String> of(List<JournalEvent> events, int limit) {
-    return of(events, limit, false);
-  }
 
   /// Describes the events during a lesson.
   ///

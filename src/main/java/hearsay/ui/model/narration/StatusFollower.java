@@ -53,11 +53,6 @@ public final class StatusFollower {
     this.journal = journal;
   }
 
-  /// Returns the status just before a journal position, as it is shown outside a lesson once the
-  /// last deliveries have been read.
-  public static Status at(Journal journal, long position) {
-    return at(journal, position, Optional.empty());
-  }
 
   /// Returns that status for a diagram whose labels may have an event to describe.
   public static Status at(Journal journal, long position, Optional<LabelledEvent> event) {

@@ -1,4 +1,5 @@
 package hearsay.engine.net.discovery;
+import hearsay.engine.net.http.HttpSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -38,7 +39,7 @@ class DiscoveryFarewellTest {
   }
 
   private static DiscoveryServer server() throws IOException {
-    return DiscoveryServer.start(new InetSocketAddress("127.0.0.1", 0), Duration.ofMillis(900));
+    return DiscoveryServer.start(new InetSocketAddress("127.0.0.1", 0), Duration.ofMillis(900), HttpSettings.DEFAULT);
   }
 
   private static DiscoveryClient start(URI server, DiscoveryClient.Listener listener) {

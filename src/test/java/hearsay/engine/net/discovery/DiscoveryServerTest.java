@@ -303,7 +303,7 @@ class DiscoveryServerTest {
     server.close();
     server.close();
 
-    try (var next = DiscoveryServer.start(new InetSocketAddress("127.0.0.1", port), TTL)) {
+    try (var next = DiscoveryServer.start(new InetSocketAddress("127.0.0.1", port), TTL, HttpSettings.DEFAULT)) {
       assertThat(next.registrations()).isZero();
     }
   }

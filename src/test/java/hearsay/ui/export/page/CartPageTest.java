@@ -1,4 +1,5 @@
 package hearsay.ui.export.page;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -61,7 +62,7 @@ class CartPageTest {
       assertThat(reader.says("nodes[1].card.querySelector('.content').textContent"))
           .contains(CartText.clockName(10_000));
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
-          .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
+          .isEqualTo(StatusFollower.at(journal, journal.end(), Optional.empty()).headline().text());
       assertThat(
               reader.says("document.querySelector('main').innerText + byId('legend').textContent"))
           .doesNotContainPattern("(?i)\\bsum\\b|value|crement|counter|undefined|NaN");

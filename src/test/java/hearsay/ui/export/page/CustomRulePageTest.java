@@ -1,4 +1,5 @@
 package hearsay.ui.export.page;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -54,7 +55,7 @@ class CustomRulePageTest {
       assertThat(reader.says("nodes[0].card.querySelector('.value')?.textContent ?? ''"))
           .isEqualTo(rule.type().isCounter() ? "11" : "");
       assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
-          .isEqualTo(StatusFollower.at(journal, journal.end()).headline().text());
+          .isEqualTo(StatusFollower.at(journal, journal.end(), Optional.empty()).headline().text());
       assertThat(reader.says("document.querySelector('main').textContent"))
           .contains("KeyError")
           .doesNotContain("undefined", "NaN");

@@ -1,4 +1,5 @@
 package hearsay.ui.export.page;
+import java.util.Optional;
 
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
@@ -60,7 +61,7 @@ class PageExportTest {
 
         assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
             .as("bookmark %d", i)
-            .isEqualTo(StatusFollower.at(journal, then.position()).headline().text());
+            .isEqualTo(StatusFollower.at(journal, then.position(), Optional.empty()).headline().text());
         assertThat(reader.says("byId('note').textContent"))
             .isEqualTo(session.bookmarks().get(i).text());
         assertThat(reader.says("graph.querySelectorAll('.old, .news, .token.moving').length"))

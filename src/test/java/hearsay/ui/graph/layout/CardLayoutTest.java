@@ -1,4 +1,5 @@
 package hearsay.ui.graph.layout;
+import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -226,7 +227,7 @@ class CardLayoutTest {
 
   private static CardPlan plan(
       Area area, int count, String topology, Map<String, double[]> positions, TextSize text) {
-    return CardLayout.plan(area.width(), area.height(), names(count), topology, positions, text);
+    return CardLayout.plan(area.width(), area.height(), names(count), topology, positions, text, CardForm.COUNTER);
   }
 
   private static List<String> names(int count) {

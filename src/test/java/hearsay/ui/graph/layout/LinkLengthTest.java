@@ -1,4 +1,5 @@
 package hearsay.ui.graph.layout;
+import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,7 @@ class LinkLengthTest {
     var names = List.of("n1", "n2", "n3", "n4", "n5");
     var text = TextSize.of(DetailLevel.LECTURE, isProjector, 1);
 
-    var plan = CardLayout.plan(width, height, names, "mesh", Map.of(), text);
+    var plan = CardLayout.plan(width, height, names, "mesh", Map.of(), text, CardForm.COUNTER);
 
     assertThat(plan.metrics().size()).isEqualTo(CardSize.FULL);
     for (var i = 0; i < names.size(); i++) {
@@ -41,7 +42,7 @@ class LinkLengthTest {
     for (var width : List.of(1024, 1366)) {
       for (var count = 2; count <= 12; count++) {
         var names = IntStream.rangeClosed(1, count).mapToObj(i -> "n" + i).toList();
-        var plan = CardLayout.plan(width, 530, names, topology.text(), Map.of(), text);
+        var plan = CardLayout.plan(width, 530, names, topology.text(), Map.of(), text, CardForm.COUNTER);
         var shortest =
             topology.links(names, 1).stream()
                 .mapToDouble(

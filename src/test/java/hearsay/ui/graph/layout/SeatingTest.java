@@ -1,4 +1,5 @@
 package hearsay.ui.graph.layout;
+import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +26,7 @@ class SeatingTest {
   void linkedNodesLieNearEachOther(int count) {
     var world = GraphWorld.of(Topology.RANDOM, count);
     var links = world.snapshot().links().keySet();
-    var asCounted = CardLayout.plan(1280, 560, world.names, "random", Map.of(), TEXT);
+    var asCounted = CardLayout.plan(1280, 560, world.names, "random", Map.of(), TEXT, CardForm.COUNTER);
 
     var plan = plan(world, Map.of());
 

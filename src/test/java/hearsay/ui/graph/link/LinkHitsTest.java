@@ -89,6 +89,6 @@ class LinkHitsTest {
   private static LinkLine line(
       String from, String to, double y, LinkState state, LinkWeight weight) {
     var way = new Route(new Segment(new Point(0, y), new Point(100, y)));
-    return new LinkLine(new Link(from, to), way, state, state, weight, LinkDegradation.NONE);
+    return new LinkLine(new Link(from, to), way, state, state, weight, LinkDegradation.NONE, false);
   }
 }

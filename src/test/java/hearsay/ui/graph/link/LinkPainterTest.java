@@ -1,4 +1,5 @@
 package hearsay.ui.graph.link;
+import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,8 +24,7 @@ class LinkPainterTest {
     world.sever(List.of("n2"), List.of("n4"));
     world.sever(List.of("n4"), List.of("n2"));
     var plan =
-        CardLayout.plan(
-            SIZE, SIZE, world.names, "mesh", Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1));
+        CardLayout.plan(SIZE, SIZE, world.names, "mesh", Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1), CardForm.COUNTER);
     var frame = DrawnLinks.of(world.snapshot(), plan, LinkFrames.Emphasis.NONE);
     var palette = Palette.of(false);
     var surface = new PixelSurface(SIZE, SIZE, 1);

@@ -1,4 +1,5 @@
 package hearsay.ui.graph.model;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -105,11 +106,11 @@ class CardStatesTest {
         new ClientRequest(
             2, "n1", new ClientRequest.Write(Operation.of(1)), Status.CONFIRMED, 3, 3, null);
 
-    assertThat(CardLine.of(new Badge(unknown, false)).kind()).isEqualTo(LineKind.WARNING);
-    assertThat(CardLine.of(new Badge(unknown, true)))
+    assertThat(CardLine.of(new Badge(unknown, false, false, Optional.empty(), List.of())).kind()).isEqualTo(LineKind.WARNING);
+    assertThat(CardLine.of(new Badge(unknown, true, false, Optional.empty(), List.of())))
         .isEqualTo(
             new CardLine(texts.get("earlier", texts.get("write.unknown")), LineKind.EARLIER));
-    assertThat(CardLine.of(new Badge(confirmed, true)).text())
+    assertThat(CardLine.of(new Badge(confirmed, true, false, Optional.empty(), List.of())).text())
         .isEqualTo(texts.get("write.earlier"));
   }
 
@@ -151,7 +152,7 @@ class CardStatesTest {
   void twelveNodesKeepTheirButtonsOnAProjector(double width, double height) {
     var text = TextSize.of(DetailLevel.LECTURE, true, 1);
 
-    var plan = CardLayout.plan(width, height, List.of(names(12)), "mesh", Map.of(), text);
+    var plan = CardLayout.plan(width, height, List.of(names(12)), "mesh", Map.of(), text, CardForm.COUNTER);
 
     assertThat(plan.metrics().size()).isEqualTo(CardSize.SMALL);
   }

@@ -43,7 +43,7 @@ class LessonSpeechTest {
   void lessonWithoutRevisionMaterialEndsWithItsIdea() {
     var text = "{format: 1, id: a, title: A, minutes: 1, idea: One., steps: [{say: Read.}]}";
     var lesson = LessonFile.read(text, "a.yaml", 0).lesson().orElseThrow();
-    var end = new Progress(1, Phase.FINISHED, List.of(), false, true);
+    var end = new Progress(1, Phase.FINISHED, List.of(), false, true, List.of());
 
     assertThat(new LessonSpeech(lesson, "en").lines(end))
         .containsExactly(Wording.SPEECH.text("idea", "One."));

@@ -112,7 +112,7 @@ class SavedPagesTest {
             new PageVisit(0, 0, true, right, new PageVisit.Outcome(key, true, none)),
             new PageVisit(0, 0, false, null, new PageVisit.Outcome(key, false, none), 0, true, 3),
             new PageVisit(0, 0, false, wrong, null));
-    return new Progress(3, Phase.ENTERING, visits, false, false);
+    return new Progress(3, Phase.ENTERING, visits, false, false, List.of());
   }
 
   private SavedAttempt stored(Form form) throws IOException {

@@ -220,7 +220,7 @@ class CartStatusTest {
   void speechNamesTheCartAfterAMerge() {
     var events = play(Rule.OR_SET, "n1+milk n1>n2").entries().getLast().event();
 
-    assertThat(SpokenEvents.of(List.of(events), 1))
+    assertThat(SpokenEvents.of(List.of(events), 1, false))
         .containsExactly(CART.get("heard", "n2", "n1", Item.MILK.label().text(), 1));
   }
 

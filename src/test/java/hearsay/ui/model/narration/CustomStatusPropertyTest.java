@@ -114,7 +114,7 @@ class CustomStatusPropertyTest {
               status.text().spoken(),
               status.totalsText(),
               why.map(it -> it.replaceFirst("’s state: .*", "")).toList(),
-              SpokenEvents.of(List.of(entry.event()), 1));
+              SpokenEvents.of(List.of(entry.event()), 1, false));
       try {
         checker.check(status, now);
         var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), 0);

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
@@ -173,7 +174,7 @@ class ForwardingPromiseTest {
   /// Compares each clause of the line at a position with the rest of the journal.
   private static void check(
       Journal journal, long position, Spread outcome, String seed, Set<String> checked) {
-    if (!(StatusFollower.at(journal, position).line().orElseThrow()
+    if (!(StatusFollower.at(journal, position, Optional.empty()).line().orElseThrow()
         instanceof ClusterClaim.Narrated line)) {
       return;
     }

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,7 +21,7 @@ class JoiningTest {
         StoryRecorder.record(story, story.rule() == null ? base : base.withRule(story.rule()))
             .journal();
     return LongStream.rangeClosed(1, journal.end())
-        .mapToObj(position -> StatusFollower.at(journal, position).text().detail())
+        .mapToObj(position -> StatusFollower.at(journal, position, Optional.empty()).text().detail())
         .toList();
   }
 

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +45,7 @@ class ManualLossTest {
     var journal = Stories.record(Rule.VERSIONED, story).journal();
 
     assertThat(String.join(" ", losers(journal.latest()))).isEqualTo(loser);
-    assertThat(StatusFollower.at(journal, journal.end()).headline())
+    assertThat(StatusFollower.at(journal, journal.end(), Optional.empty()).headline())
         .isNotInstanceOf(ManualClaim.Outdated.class);
   }
 

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -168,7 +169,7 @@ class ManualStatusPropertyTest {
       if (now.rule().isOperationBased()) {
         oracle.accept(move, "u" + before.position());
       }
-      var status = StatusFollower.at(cluster.journal(), now.position());
+      var status = StatusFollower.at(cluster.journal(), now.position(), Optional.empty());
       var claims = new ArrayList<>(ClaimChecker.claims(status).toList());
       if (status.line().orElseThrow() instanceof ManualClaim.Account(var parts)) {
         claims.addAll(parts);

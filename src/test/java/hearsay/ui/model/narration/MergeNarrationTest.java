@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.journal.landing.Landings.READING_NANOS;
@@ -246,7 +247,7 @@ class MergeNarrationTest {
   }
 
   private Status status() {
-    return StatusFollower.at(story.spread(1), story.snapshot().position());
+    return StatusFollower.at(story.spread(1), story.snapshot().position(), Optional.empty());
   }
 
   private Story heal() {

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static hearsay.cluster.Clusters.awaitConverged;
 import static hearsay.cluster.Clusters.both;
@@ -68,7 +69,7 @@ class OperationStatusTest {
   }
 
   private static Status status(Journal journal) {
-    return StatusFollower.at(journal, journal.end());
+    return StatusFollower.at(journal, journal.end(), Optional.empty());
   }
 
   /// Returns the status after each entry, as a window that draws every entry would show it.
@@ -227,7 +228,7 @@ class OperationStatusTest {
       assertThat(stops)
           .extracting(FrameDelivered::reception)
           .containsExactly(Reception.BUFFERED, Reception.CHANGED);
-      assertThat(SpokenEvents.of(List.copyOf(stops), 2))
+      assertThat(SpokenEvents.of(List.copyOf(stops), 2, false))
           .isEqualTo(stops.stream().map(EventText::line).toList());
     }
   }
@@ -364,7 +365,7 @@ class OperationStatusTest {
         if (all.add(status.text().spoken() + " | " + status.totalsText())) {
           all.addAll(why(journal, position, status));
         }
-        all.addAll(SpokenEvents.of(List.of(event), 1));
+        all.addAll(SpokenEvents.of(List.of(event), 1, false));
         if (event instanceof FrameDelivered) {
           all.add(EventText.line(event));
         }

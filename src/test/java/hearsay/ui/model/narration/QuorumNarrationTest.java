@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,7 +68,7 @@ class QuorumNarrationTest {
 
   @Test
   void statusNamesTheSideThatCannotConfirmWrites() {
-    var status = StatusFollower.at(story.spread(1), story.snapshot().position());
+    var status = StatusFollower.at(story.spread(1), story.snapshot().position(), Optional.empty());
 
     assertThat(status.text().text())
         .isEqualTo(
@@ -79,7 +80,7 @@ class QuorumNarrationTest {
   void crashedNodesStillCountTowardsTheMajority() {
     var now = story.crash("n1").crash("n2").happens(QuorumStory.timeout()).snapshot();
 
-    var status = StatusFollower.at(story.spread(1), now.position());
+    var status = StatusFollower.at(story.spread(1), now.position(), Optional.empty());
     assertThat(status.text().text()).isEqualTo(TEXTS.get("unavailable.write", 0, "n3"));
     assertThat(status.totalsText()).isEqualTo(TEXTS.get("count.unknown", 1));
     assertThat(QuorumSummary.explanation(now))
@@ -93,7 +94,7 @@ class QuorumNarrationTest {
   void screenReaderAnnouncesOutcomesButNotProgress() {
     var progress = new JournalEvent.RequestProgressed(QuorumStory.write(Status.WAITING));
 
-    assertThat(SpokenEvents.of(List.of(progress, QuorumStory.timeout()), 3))
+    assertThat(SpokenEvents.of(List.of(progress, QuorumStory.timeout()), 3, false))
         .containsExactly(write("unknown"));
   }
 

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -144,6 +145,6 @@ class RestartReportsTest {
   }
 
   private Status status() {
-    return StatusFollower.at(journal, journal.end());
+    return StatusFollower.at(journal, journal.end(), Optional.empty());
   }
 }

@@ -125,7 +125,7 @@ class RoundStatusPropertyTest {
   private static void checkPrediction(Cluster cluster) throws IOException {
     var journal = cluster.journal();
     long before = upToDate(journal.latest());
-    switch (StatusFollower.at(journal, journal.end()).line().orElseThrow()) {
+    switch (StatusFollower.at(journal, journal.end(), Optional.empty()).line().orElseThrow()) {
       case RoundClaim.Teaching(var principle, int fanout)
           when principle == Principle.PUSH_GROWS -> {
         take(new Step.Round(null), cluster);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RoundStatusTest {
   private static Status after(String story) {
     var journal = PlayedStory.of(story);
-    return StatusFollower.at(journal, journal.end());
+    return StatusFollower.at(journal, journal.end(), Optional.empty());
   }
 
   @ParameterizedTest
@@ -108,7 +108,7 @@ class RoundStatusTest {
       journal.append(new JournalEvent.GossipRoundEnded(round));
     }
 
-    var status = StatusFollower.at(journal, journal.end());
+    var status = StatusFollower.at(journal, journal.end(), Optional.empty());
 
     assertThat(status.headline()).isEqualTo(new RoundClaim.Progress(1_000, 1, 3, true));
     assertThat(status.line()).contains(new RoundClaim.AtLimit());
@@ -122,6 +122,6 @@ class RoundStatusTest {
             new JournalEvent.UselessRounds("n1", 1),
             new JournalEvent.GossipRoundEnded(1));
 
-    assertThat(SpokenEvents.of(events, 9)).isEmpty();
+    assertThat(SpokenEvents.of(events, 9, false)).isEmpty();
   }
 }

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -121,7 +122,7 @@ class StatusPropertyTest {
           if (++frames % SEEK_EVERY == 0) {
             var jump = new ShownMoment(now, now, List.of(), true, true, now.atNanos(), wallNanos);
             assertThat(new StatusFollower(() -> journal).onFrame(jump)).isEqualTo(status);
-            checker.check(StatusFollower.at(journal, now.position()), now);
+            checker.check(StatusFollower.at(journal, now.position(), Optional.empty()), now);
           }
         } catch (AssertionError e) {
           throw new AssertionError(

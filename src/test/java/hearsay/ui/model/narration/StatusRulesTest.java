@@ -64,7 +64,7 @@ class StatusRulesTest {
     story.partition(Set.of("n1"), Set.of("n2", "n3"));
 
     assertThat(frame().line()).containsInstanceOf(CounterClaim.Explained.class);
-    assertThat(StatusFollower.at(story.spread(1), before).line())
+    assertThat(StatusFollower.at(story.spread(1), before, Optional.empty()).line())
         .containsInstanceOf(ClusterClaim.Narrated.class);
   }
 

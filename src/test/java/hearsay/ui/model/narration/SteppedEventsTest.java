@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,8 +29,8 @@ class SteppedEventsTest {
       format.write(journal, 0, journal.end(), exports, _ -> {});
     }
     var withoutPositions = exports.toString().replaceAll("(?m)^([0-9.]+),[0-9]+,", "$1,");
-    var bar = StatusFollower.at(journal, journal.end()).text();
-    return List.of(SpokenEvents.of(events, 1_000), withoutPositions, bar.text(), bar.detail());
+    var bar = StatusFollower.at(journal, journal.end(), Optional.empty()).text();
+    return List.of(SpokenEvents.of(events, 1_000, false), withoutPositions, bar.text(), bar.detail());
   }
 
   @ParameterizedTest

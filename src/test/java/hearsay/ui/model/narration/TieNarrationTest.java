@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -33,7 +34,7 @@ class TieNarrationTest {
     var tie = VersionTie.of(now).orElseThrow();
     assertThat(tie.writers()).containsOnlyKeys("n1", "n2");
     var claim = new CounterClaim.Tied(tie);
-    assertThat(StatusFollower.at(journal, journal.end()).line()).contains(claim);
+    assertThat(StatusFollower.at(journal, journal.end(), Optional.empty()).line()).contains(claim);
     assertThat(WhyText.of(now, new JournalTimes(journal), 0).lines())
         .anyMatch(line -> line.contains(claim.text()) || line.equals(TEXTS.get("why.stuck")))
         .doesNotContain(TEXTS.get("why.part0"));

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,7 +44,7 @@ class TreeNarrationTest {
             .isTrue();
 
         var line =
-            (ClusterClaim.Narrated) StatusFollower.at(journal, journal.end()).line().orElseThrow();
+            (ClusterClaim.Narrated) StatusFollower.at(journal, journal.end(), Optional.empty()).line().orElseThrow();
 
         var spread = line.updates().getFirst();
         assertThat(spread.directTargets()).as("seed %d", seed).hasSizeBetween(1, fanout);
@@ -88,7 +89,7 @@ class TreeNarrationTest {
   void anUpdateThatSpreadInRoundsIsNotToldAsABroadcast() {
     var journal = PlayedStory.of("nodes 3; gossip push; manual off; n1+1; gossip tree");
 
-    assertThat(StatusFollower.at(journal, journal.end()).line())
+    assertThat(StatusFollower.at(journal, journal.end(), Optional.empty()).line())
         .containsInstanceOf(CounterClaim.Explained.class);
   }
 }

@@ -1,4 +1,5 @@
 package hearsay.ui.model.narration;
+import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +16,7 @@ class WhyMergeTest {
         Merges.healAll(Merges.diverged()).tell("n3", "n1").tell("n1", "n2").tell("n1", "n3");
     var journal = story.spread(1);
     var now = journal.latest();
-    var status = StatusFollower.at(journal, journal.end());
+    var status = StatusFollower.at(journal, journal.end(), Optional.empty());
     var verdict = new VerdictViewModel();
     verdict.whyShownProperty().set(true);
     verdict.onFrame(
