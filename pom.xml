@@ -193,7 +193,7 @@
           <!-- Linux would translate messages such as "Address already in use". -->
           <environmentVariables><LANGUAGE>C</LANGUAGE></environmentVariables>
           <argLine>@{argLine} -XX:+UseSerialGC -Duser.language=en -Duser.country= -Dglass.platform=${fx.test.platform} -Dprism.order=sw -Djava.awt.headless=true
-            -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0 -Dpicocli.ansi=false
+            -Dtestfx.robot.move_max_count=20 -Dtestfx.robot.write_sleep=0 -Dtestfx.setup.timeout=60000 -Dpicocli.ansi=false
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/compiler-directives.txt
             -XX:-DisplayVMOutput
             --enable-native-access=javafx.graphics ${hearsay.windowClass} --add-reads=hearsay=java.logging --add-exports=hearsay/hearsay=ALL-UNNAMED
