@@ -47,6 +47,8 @@ module hearsay {
       tools.jackson.databind;
   opens hearsay.journal.file to
       tools.jackson.databind;
+  opens hearsay.journal.sides to
+      tools.jackson.databind;
   opens hearsay.journal.snapshot to
       tools.jackson.databind;
   opens hearsay.engine.protocol to

@@ -2,8 +2,8 @@ package hearsay.run;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
+import hearsay.journal.sides.Seat;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Seat;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.text.SideNames;
 import hearsay.story.Insertion;

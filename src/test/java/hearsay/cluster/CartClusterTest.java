@@ -29,7 +29,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,5 +1,4 @@
 package hearsay.cluster;
-import hearsay.engine.net.http.HttpSettings;
 
 import static hearsay.cluster.Clusters.awaitConverged;
 import static hearsay.cluster.Clusters.events;
@@ -11,6 +10,7 @@ import hearsay.base.text.Detail;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.cluster.settings.ListenConfig;
 import hearsay.engine.net.discovery.DiscoveryServer;
+import hearsay.engine.net.http.HttpSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.migration.LegacySentences;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -293,7 +293,8 @@ class ClusterDiscoveryTest {
   }
 
   private static DiscoveryServer elsewhere() throws IOException {
-    return DiscoveryServer.start(new InetSocketAddress("127.0.0.1", 0), DiscoveryServer.DEFAULT_TTL, HttpSettings.DEFAULT);
+    return DiscoveryServer.start(
+        new InetSocketAddress("127.0.0.1", 0), DiscoveryServer.DEFAULT_TTL, HttpSettings.DEFAULT);
   }
 
   @Test

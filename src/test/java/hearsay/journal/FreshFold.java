@@ -1,7 +1,7 @@
 package hearsay.journal;
 
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.LostUpdates;
 import hearsay.journal.snapshot.PnOperations;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

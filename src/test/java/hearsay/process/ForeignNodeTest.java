@@ -1,5 +1,4 @@
 package hearsay.process;
-import hearsay.engine.net.http.HttpSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
+import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult;
 import hearsay.verify.conformance.ConformanceSuite;
@@ -86,7 +86,8 @@ class ForeignNodeTest {
         "'%s' fails here: nobody runs %s".formatted(language.version, language.file));
     assertThat(language.build.isEmpty() || isDone(command(language, language.build))).isTrue();
     var loopback = new InetSocketAddress("127.0.0.1", 0);
-    try (var discovery = DiscoveryServer.start(loopback, Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
+    try (var discovery =
+        DiscoveryServer.start(loopback, Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
       var first = startAt(language, discovery.url(), "0");
       await().atMost(LIMIT).until(() -> !Api.listed(discovery.url()).isEmpty());
       var address = PeerAddress.parse(Api.listed(discovery.url()).getFirst());

@@ -1,5 +1,4 @@
 package hearsay.process;
-import hearsay.engine.net.http.HttpSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
+import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult;
 import hearsay.verify.conformance.ConformanceSuite;
@@ -105,7 +105,8 @@ class PlantedWireBugsTest {
     assumeTrue(ForeignNodeTest.isTherePython(), "there is no python3 here to run the example");
     var node = Files.writeString(directory.resolve("node.py"), source);
     var loopback = new InetSocketAddress("127.0.0.1", 0);
-    try (var discovery = DiscoveryServer.start(loopback, Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
+    try (var discovery =
+        DiscoveryServer.start(loopback, Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
       children.startOther(
           "python", List.of("python3", node.toString(), discovery.url().toString()));
       await().atMost(Duration.ofSeconds(60)).until(() -> !Api.listed(discovery.url()).isEmpty());

@@ -55,8 +55,7 @@ public sealed interface NodeObservation {
       ReplicaState before,
       ReplicaState after,
       @Nullable List<Handling> handled)
-      implements NodeObservation {
-  }
+      implements NodeObservation {}
 
   /// A custom rule failed, so the node refused an update or a message.
   record RuleFailed(Detail reason) implements NodeObservation {}

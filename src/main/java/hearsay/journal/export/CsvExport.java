@@ -3,7 +3,7 @@ package hearsay.journal.export;
 import hearsay.base.text.CsvLine;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.math.BigDecimal;

@@ -1,20 +1,20 @@
 package hearsay.journal.file;
-import hearsay.base.file.TextLines;
-import java.util.zip.ZipException;
-import java.io.EOFException;
 
+import hearsay.base.file.TextLines;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
@@ -48,6 +48,7 @@ public final class SessionReader {
   public static long maxBytes() {
     return (long) (SHARE_OF_MEMORY * Runtime.getRuntime().maxMemory());
   }
+
   private long lineNumber = 1;
 
   SessionReader(InputStream text, long maxMemoryBytes) {

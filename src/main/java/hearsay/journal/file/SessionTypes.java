@@ -17,7 +17,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.file.migration.LegacySnapshots;
-import hearsay.journal.snapshot.Reachability;
+import hearsay.journal.sides.Reachability;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.journal.merge;
 
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.PendingTie;
 import hearsay.journal.verdict.Settling;

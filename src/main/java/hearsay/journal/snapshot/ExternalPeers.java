@@ -4,6 +4,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Group;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -5,6 +5,7 @@ import hearsay.engine.protocol.Message;
 import hearsay.journal.event.Lineages;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.sides.Group;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package hearsay.journal.spacetime;
 
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.Knowledge;

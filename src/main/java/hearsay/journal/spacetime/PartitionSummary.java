@@ -2,8 +2,8 @@ package hearsay.journal.spacetime;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.text.SideNames;
 import java.util.HashMap;
 import java.util.List;

@@ -31,7 +31,6 @@ public record Rumour(
     receipts = Map.copyOf(receipts);
   }
 
-
   /// Returns a label such as "+1 at n3".
   public String text() {
     var what =

@@ -2,8 +2,8 @@ package hearsay.journal.text;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package hearsay.journal.verdict;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.Reachability;
+import hearsay.journal.sides.Reachability;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

@@ -2,8 +2,8 @@ package hearsay.journal.verdict;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.text.SideNames;

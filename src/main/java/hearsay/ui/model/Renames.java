@@ -2,8 +2,8 @@ package hearsay.ui.model;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.text.SideNames;
 import hearsay.run.Renamer;
 import hearsay.run.RunController;

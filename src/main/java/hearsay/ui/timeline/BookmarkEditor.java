@@ -7,8 +7,6 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.history.Timeline;
 import javafx.application.Platform;
-import javafx.beans.binding.Bindings;
-import javafx.beans.binding.BooleanBinding;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
@@ -52,7 +50,6 @@ public final class BookmarkEditor extends Region {
     timeline.bookmarkModel().shownProperty().subscribe(this::show);
     timeline.bookmarkModel().editingProperty().subscribe(position -> edit(position.longValue()));
   }
-
 
   private void configureField() {
     field.setId("bookmarkName");

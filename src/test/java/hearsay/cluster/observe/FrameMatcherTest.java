@@ -36,7 +36,14 @@ class FrameMatcherTest {
 
   private void deliver(FrameId id) {
     var fact =
-        new NodeObservation.FrameHandled(new PeerAddress("127.0.0.1", 20_001), MessageKind.DELTA, Reception.KNEW, Detail.NONE, PnCounter.empty(), PnCounter.empty(), null);
+        new NodeObservation.FrameHandled(
+            new PeerAddress("127.0.0.1", 20_001),
+            MessageKind.DELTA,
+            Reception.KNEW,
+            Detail.NONE,
+            PnCounter.empty(),
+            PnCounter.empty(),
+            null);
     matcher.delivered(id, LINK, fact);
   }
 

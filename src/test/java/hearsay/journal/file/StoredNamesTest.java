@@ -15,7 +15,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.OperationSet;
-import hearsay.journal.snapshot.Reachability;
+import hearsay.journal.sides.Reachability;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.HashSet;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.journal.snapshot.Seat;
+import hearsay.journal.sides.Seat;
 import hearsay.journal.text.SideNames;
 import hearsay.story.Stories;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Step;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.io.IOException;
 import java.time.Duration;

@@ -16,7 +16,7 @@ import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Column;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
-import hearsay.journal.snapshot.Seat;
+import hearsay.journal.sides.Seat;
 import hearsay.journal.text.SideNames;
 import hearsay.run.PlayedStory;
 import java.math.BigInteger;

@@ -17,6 +17,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.merge.MergeTable;
+import hearsay.journal.sides.Group;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import java.util.List;

@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.journal.sides.Group;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -7,6 +7,8 @@ import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.fold.ClusterFold;
+import hearsay.journal.sides.Group;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;

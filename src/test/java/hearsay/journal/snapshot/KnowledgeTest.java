@@ -8,6 +8,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.OperationLedger;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.story.Stories;
 import java.util.List;
 import java.util.Optional;

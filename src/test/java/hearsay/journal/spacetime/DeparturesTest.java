@@ -13,7 +13,7 @@ import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.List;

@@ -6,7 +6,7 @@ import hearsay.base.text.Direction;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.Group;
+import hearsay.journal.sides.Group;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

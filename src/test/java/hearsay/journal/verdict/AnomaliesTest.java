@@ -1,5 +1,4 @@
 package hearsay.journal.verdict;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,6 +40,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -143,7 +143,8 @@ class AnomaliesTest {
       try {
         checkLessons(oracle, new Snapshots(now, Map.of(), journal));
         var is = oracle.anomalies(step.node(), items(now, step.node()));
-        checkMessageBar(step, was, is, StatusFollower.at(journal, now.position(), Optional.empty()), rule);
+        checkMessageBar(
+            step, was, is, StatusFollower.at(journal, now.position(), Optional.empty()), rule);
       } catch (AssertionError e) {
         throw new AssertionError("step %d, %s".formatted(i + 1, step), e);
       }
@@ -326,7 +327,9 @@ class AnomaliesTest {
       reads.add(read);
 
       assertThat(
-              has(claims(StatusFollower.at(journal, now.position(), Optional.empty())), ManualClaim.NewThenOld.class))
+              has(
+                  claims(StatusFollower.at(journal, now.position(), Optional.empty())),
+                  ManualClaim.NewThenOld.class))
           .isEqualTo(isOlder);
       assertThat(Expression.parse("regressed").holds(new Snapshots(now, Map.of(), journal)))
           .isEqualTo(hasRegressed);

@@ -7,7 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.story.Stories;

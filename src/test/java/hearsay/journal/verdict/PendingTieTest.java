@@ -1,5 +1,4 @@
 package hearsay.journal.verdict;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import hearsay.journal.merge.Merges;
 import hearsay.journal.merge.Recovery;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.counter.Convergence;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,7 +134,11 @@ class PendingTieTest {
 
   private void assertPending() {
     var now = story.snapshot();
-    assertThat(StatusFollower.at(story.spread(1), now.position(), Optional.empty()).headline().kind().isWrong())
+    assertThat(
+            StatusFollower.at(story.spread(1), now.position(), Optional.empty())
+                .headline()
+                .kind()
+                .isWrong())
         .isFalse();
     assertThat(Convergence.of(now, Recovery.NONE).total().lost()).isEmpty();
     assertThat(VersionTie.of(now)).isEmpty();

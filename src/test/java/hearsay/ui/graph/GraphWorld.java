@@ -1,5 +1,4 @@
 package hearsay.ui.graph;
-import hearsay.ui.graph.model.CardForm;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
@@ -21,6 +20,7 @@ import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.layout.CardLayout;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -232,6 +232,13 @@ public final class GraphWorld {
   }
 
   public CardPlan plan() {
-    return CardLayout.plan(1280, 650, snapshot().nodes().keySet(), "mesh", Map.of(), TextSize.of(hearsay.ui.model.settings.DetailLevel.LECTURE, false, 1), CardForm.COUNTER);
+    return CardLayout.plan(
+        1280,
+        650,
+        snapshot().nodes().keySet(),
+        "mesh",
+        Map.of(),
+        TextSize.of(hearsay.ui.model.settings.DetailLevel.LECTURE, false, 1),
+        CardForm.COUNTER);
   }
 }

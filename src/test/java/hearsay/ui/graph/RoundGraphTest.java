@@ -8,7 +8,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.run.PlayedStory;
 import hearsay.ui.draw.SvgScene;
 import hearsay.ui.graph.link.LinkFrames;

@@ -1,5 +1,4 @@
 package hearsay.ui.graph;
-import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import hearsay.ui.graph.flight.MessageEffect;
 import hearsay.ui.graph.layout.CardLayout;
 import hearsay.ui.graph.link.LinkDegradation;
 import hearsay.ui.graph.link.LinkLine;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -85,7 +85,8 @@ class ShownWaysTest {
 
   private CardPlan plan() {
     var size = TextSize.of(lab.model().appearance());
-    return CardLayout.plan(1280, 650, now().nodes().keySet(), now().topology(), Map.of(), size, CardForm.COUNTER);
+    return CardLayout.plan(
+        1280, 650, now().nodes().keySet(), now().topology(), Map.of(), size, CardForm.COUNTER);
   }
 
   private ClusterSnapshot now() {

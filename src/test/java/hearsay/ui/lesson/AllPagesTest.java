@@ -144,7 +144,8 @@ class AllPagesTest {
   private static View.Playing view(Lesson lesson, int page, Phase phase, PageVisit visit) {
     var visits = Math.min(page + 1, lesson.pages().size());
     return new View.Playing(
-        lesson, new Progress(page, phase, Collections.nCopies(visits, visit), false, true, List.of()));
+        lesson,
+        new Progress(page, phase, Collections.nCopies(visits, visit), false, true, List.of()));
   }
 
   private static PageVisit visit(int hints) {

@@ -1,5 +1,4 @@
 package hearsay.ui.model;
-import java.util.Optional;
 
 import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
@@ -22,6 +21,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.UpdateSummaryTest;
 import hearsay.ui.model.narration.claim.ClusterClaim;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

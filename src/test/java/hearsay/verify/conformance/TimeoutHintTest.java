@@ -1,11 +1,11 @@
 package hearsay.verify.conformance;
-import hearsay.engine.net.http.HttpSettings;
 
 import static hearsay.base.text.Wording.CONFORMANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.discovery.DiscoveryServer;
+import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.protocol.PeerAddress;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +32,8 @@ class TimeoutHintTest {
     var loopback = InetAddress.getLoopbackAddress();
     try (var node = new ServerSocket(0, 50, loopback);
         var discovery =
-            DiscoveryServer.start(new InetSocketAddress(loopback, 0), Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
+            DiscoveryServer.start(
+                new InetSocketAddress(loopback, 0), Duration.ofSeconds(5), HttpSettings.DEFAULT)) {
       var address = new PeerAddress(loopback.getHostAddress(), node.getLocalPort());
       var target =
           new NodeUnderTest(address, rule, discovery.url(), null, null, Duration.ofMillis(200));

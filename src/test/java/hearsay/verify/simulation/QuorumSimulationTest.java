@@ -10,7 +10,7 @@ import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.quorum.ConsistencyLevel;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.verify.simulation.Schedule.Constraints;
 import hearsay.verify.simulation.Schedule.Planned;

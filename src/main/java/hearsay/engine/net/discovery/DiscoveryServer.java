@@ -37,7 +37,6 @@ public final class DiscoveryServer implements DiscoveryService {
     this.nanoClock = nanoClock;
   }
 
-
   /// Starts a server with no registrations.
   ///
   /// @param listen the address to bind; port 0 selects a free port

@@ -40,7 +40,6 @@ public record Progress(
     review = List.copyOf(review);
   }
 
-
   /// Returns the checkpoint at which a review of some pages begins. They are counted from 1.
   public static Progress reviewOf(List<Integer> pages) {
     var visits = Collections.nCopies(pages.getFirst(), PageVisit.BEGUN);

@@ -5,8 +5,6 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.flight.Motion;
-import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.inside.Panel;
 import hearsay.ui.model.gossip.ShownCurve;
 import java.util.List;
 import java.util.TreeMap;
@@ -39,7 +37,6 @@ final class PagePictures {
     return pictures.indexOf(
         svg.stream().map(it -> elements.indexOf(it.replace('"', '\''))).toList());
   }
-
 
   /// Returns a drawing's picture with its size, for an `svg` element of its own.
   ObjectNode add(double width, double height, Consumer<Surface> drawing) {

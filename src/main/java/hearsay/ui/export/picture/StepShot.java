@@ -2,7 +2,7 @@ package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;

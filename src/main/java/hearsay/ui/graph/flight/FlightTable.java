@@ -321,7 +321,6 @@ public final class FlightTable {
     return dots.get(dot).frame();
   }
 
-
   /// Returns the index of the nearest dot within reach of a point.
   ///
   /// @param reach the hit radius of each dot, in pixels

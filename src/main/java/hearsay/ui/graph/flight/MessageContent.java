@@ -44,7 +44,6 @@ public record MessageContent(List<Cell> cells, Form form) {
     cells = List.copyOf(cells);
   }
 
-
   /// Returns the badge for a message.
   ///
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row

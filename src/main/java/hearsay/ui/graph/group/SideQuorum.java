@@ -2,8 +2,8 @@ package hearsay.ui.graph.group;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package hearsay.ui.graph.group;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.snapshot.Group;
+import hearsay.journal.sides.Group;
 import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;

@@ -2,9 +2,9 @@ package hearsay.ui.graph.layout;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Group;
+import hearsay.journal.sides.Seat;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
-import hearsay.journal.snapshot.Seat;
 import hearsay.journal.text.SideNames;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;

@@ -76,7 +76,6 @@ public final class CardLayout {
     count = parts.stream().mapToInt(part -> part.names().size()).sum();
   }
 
-
   /// Lays out the nodes in an area of `width` × `height` pixels.
   ///
   /// @param positions the positions of dragged nodes, as fractions (x, y) of the area

@@ -1,6 +1,6 @@
 package hearsay.ui.graph.layout;
 
-import hearsay.journal.snapshot.Seat;
+import hearsay.journal.sides.Seat;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.Island;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package hearsay.ui.graph.layout;
 
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Seat;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Seat;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;

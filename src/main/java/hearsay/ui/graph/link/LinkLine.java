@@ -19,7 +19,6 @@ public record LinkLine(
     LinkDegradation degradation,
     boolean isEncrypted) {
 
-
   boolean isStrong() {
     return weight.compareTo(LinkWeight.FAINT) > 0;
   }

@@ -25,7 +25,6 @@ public record ChipPicture(
     Consumer<Surface> body,
     Consumer<Surface> surroundings) {
 
-
   /// Returns the pictures for `now`, a snapshot of the journal.
   ///
   /// @param areNamed whether they show their types, as on the *Inside* stage

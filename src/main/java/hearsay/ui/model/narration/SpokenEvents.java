@@ -68,7 +68,6 @@ public final class SpokenEvents {
             && it.reception() == Reception.REFUSED);
   }
 
-
   /// Describes the events during a lesson.
   ///
   /// @param isStatusHidden whether a lesson withholds conclusions, so that a request is described

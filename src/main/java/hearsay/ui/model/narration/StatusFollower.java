@@ -53,7 +53,6 @@ public final class StatusFollower {
     this.journal = journal;
   }
 
-
   /// Returns that status for a diagram whose labels may have an event to describe.
   public static Status at(Journal journal, long position, Optional<LabelledEvent> event) {
     var now = journal.snapshotAt(position);

@@ -170,7 +170,9 @@ public final class MainMenu {
                 () -> {
                   overlays.closeTopmost();
                   CommandPalette.search(
-                      stage.getScene(), actions(), new LessonSearch(lab.lessons(), lab.study(), lab.run()));
+                      stage.getScene(),
+                      actions(),
+                      new LessonSearch(lab.lessons(), lab.study(), lab.run()));
                 })
             .withKeys(Shortcut.control(KeyCode.K), Shortcut.control(KeyCode.P).withShift(true)),
         Action.of("help.title", () -> overlays.helpShownProperty().set(true))

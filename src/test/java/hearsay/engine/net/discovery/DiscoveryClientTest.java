@@ -107,7 +107,8 @@ class DiscoveryClientTest {
     var before = new RecordingListener();
     var after = new RecordingListener();
     var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-    try (var server = DiscoveryServer.start(loopback, Duration.ofMinutes(10), HttpSettings.DEFAULT)) {
+    try (var server =
+        DiscoveryServer.start(loopback, Duration.ofMinutes(10), HttpSettings.DEFAULT)) {
       var crashed = client(server.url(), 1, before);
       patiently().until(() -> !before.details(RequestType.PEERS).isEmpty());
       crashed.abandon();
@@ -368,7 +369,10 @@ class DiscoveryClientTest {
     var heard = new ArrayList<RecordingListener>();
     var start = System.nanoTime();
     try (var server =
-        DiscoveryServer.start(new InetSocketAddress("127.0.0.1", 0), DiscoveryServer.DEFAULT_TTL, HttpSettings.DEFAULT)) {
+        DiscoveryServer.start(
+            new InetSocketAddress("127.0.0.1", 0),
+            DiscoveryServer.DEFAULT_TTL,
+            HttpSettings.DEFAULT)) {
       for (var i = 0; i < nodes; i++) {
         heard.add(new RecordingListener());
         client(server.url(), i, heard.getLast());

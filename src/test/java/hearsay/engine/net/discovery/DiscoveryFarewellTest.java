@@ -1,10 +1,10 @@
 package hearsay.engine.net.discovery;
-import hearsay.engine.net.http.HttpSettings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import hearsay.engine.net.discovery.DiscoveryClient.RequestType;
+import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.net.http.ScriptedServer;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
@@ -39,7 +39,8 @@ class DiscoveryFarewellTest {
   }
 
   private static DiscoveryServer server() throws IOException {
-    return DiscoveryServer.start(new InetSocketAddress("127.0.0.1", 0), Duration.ofMillis(900), HttpSettings.DEFAULT);
+    return DiscoveryServer.start(
+        new InetSocketAddress("127.0.0.1", 0), Duration.ofMillis(900), HttpSettings.DEFAULT);
   }
 
   private static DiscoveryClient start(URI server, DiscoveryClient.Listener listener) {

@@ -303,7 +303,9 @@ class DiscoveryServerTest {
     server.close();
     server.close();
 
-    try (var next = DiscoveryServer.start(new InetSocketAddress("127.0.0.1", port), TTL, HttpSettings.DEFAULT)) {
+    try (var next =
+        DiscoveryServer.start(
+            new InetSocketAddress("127.0.0.1", port), TTL, HttpSettings.DEFAULT)) {
       assertThat(next.registrations()).isZero();
     }
   }

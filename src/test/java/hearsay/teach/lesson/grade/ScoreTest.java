@@ -46,7 +46,9 @@ class ScoreTest {
       boolean hasSkips) {
     var visits = List.of(visit(reading), visit(first), visit(task), visit(second));
 
-    var score = Score.of(QUIZ, new Progress(visits.size(), Phase.FINISHED, visits, false, false, List.of()));
+    var score =
+        Score.of(
+            QUIZ, new Progress(visits.size(), Phase.FINISHED, visits, false, false, List.of()));
 
     assertThat(score.points()).isEqualTo(points);
     assertThat(score.missedPages()).hasToString(missed);

@@ -1,5 +1,4 @@
 package hearsay.ui.export.page;
-import java.util.Optional;
 
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
@@ -30,6 +29,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -61,7 +61,8 @@ class PageExportTest {
 
         assertThat(reader.says("byId('verdict').firstElementChild.textContent"))
             .as("bookmark %d", i)
-            .isEqualTo(StatusFollower.at(journal, then.position(), Optional.empty()).headline().text());
+            .isEqualTo(
+                StatusFollower.at(journal, then.position(), Optional.empty()).headline().text());
         assertThat(reader.says("byId('note').textContent"))
             .isEqualTo(session.bookmarks().get(i).text());
         assertThat(reader.says("graph.querySelectorAll('.old, .news, .token.moving').length"))

@@ -6,7 +6,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.model.pulse.ShownMessages;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Sweep;
 import hearsay.journal.event.Topology;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.Splits;
 import hearsay.ui.graph.Stages;

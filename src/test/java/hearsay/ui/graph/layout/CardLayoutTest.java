@@ -1,5 +1,4 @@
 package hearsay.ui.graph.layout;
-import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardFit;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -227,7 +227,8 @@ class CardLayoutTest {
 
   private static CardPlan plan(
       Area area, int count, String topology, Map<String, double[]> positions, TextSize text) {
-    return CardLayout.plan(area.width(), area.height(), names(count), topology, positions, text, CardForm.COUNTER);
+    return CardLayout.plan(
+        area.width(), area.height(), names(count), topology, positions, text, CardForm.COUNTER);
   }
 
   private static List<String> names(int count) {

@@ -1,11 +1,11 @@
 package hearsay.ui.graph.layout;
-import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Topology;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Segment;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
@@ -42,7 +42,8 @@ class LinkLengthTest {
     for (var width : List.of(1024, 1366)) {
       for (var count = 2; count <= 12; count++) {
         var names = IntStream.rangeClosed(1, count).mapToObj(i -> "n" + i).toList();
-        var plan = CardLayout.plan(width, 530, names, topology.text(), Map.of(), text, CardForm.COUNTER);
+        var plan =
+            CardLayout.plan(width, 530, names, topology.text(), Map.of(), text, CardForm.COUNTER);
         var shortest =
             topology.links(names, 1).stream()
                 .mapToDouble(

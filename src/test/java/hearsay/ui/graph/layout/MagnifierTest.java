@@ -59,7 +59,8 @@ class MagnifierTest {
 
   private static CardPlan whole(int count, String topology) {
     var names = IntStream.rangeClosed(1, count).mapToObj(i -> "n" + i).toList();
-    return CardLayout.plan(AREA.width(), AREA.height(), names, topology, Map.of(), TEXT, CardForm.COUNTER);
+    return CardLayout.plan(
+        AREA.width(), AREA.height(), names, topology, Map.of(), TEXT, CardForm.COUNTER);
   }
 
   private static CardPlan seen(CardPlan whole, double zoom) {

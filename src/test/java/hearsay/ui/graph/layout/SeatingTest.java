@@ -1,5 +1,4 @@
 package hearsay.ui.graph.layout;
-import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
@@ -26,7 +26,8 @@ class SeatingTest {
   void linkedNodesLieNearEachOther(int count) {
     var world = GraphWorld.of(Topology.RANDOM, count);
     var links = world.snapshot().links().keySet();
-    var asCounted = CardLayout.plan(1280, 560, world.names, "random", Map.of(), TEXT, CardForm.COUNTER);
+    var asCounted =
+        CardLayout.plan(1280, 560, world.names, "random", Map.of(), TEXT, CardForm.COUNTER);
 
     var plan = plan(world, Map.of());
 

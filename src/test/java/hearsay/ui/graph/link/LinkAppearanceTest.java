@@ -32,7 +32,14 @@ class LinkAppearanceTest {
   void linksAreThinAndHaveAContrastOfThreeToOne(boolean isDark, boolean isProjector, double em) {
     var palette = Palette.of(isDark);
     var line =
-        new LinkLine(new Link("n1", "n2"), new Route(new Segment(new Point(0, 100), new Point(SIZE, 107))), LinkState.OPEN, LinkState.OPEN, LinkWeight.EAGER, LinkDegradation.NONE, false);
+        new LinkLine(
+            new Link("n1", "n2"),
+            new Route(new Segment(new Point(0, 100), new Point(SIZE, 107))),
+            LinkState.OPEN,
+            LinkState.OPEN,
+            LinkWeight.EAGER,
+            LinkDegradation.NONE,
+            false);
     var surface = new PixelSurface(SIZE, SIZE, 1);
     new LinkPainter(palette, em, isProjector)
         .paint(surface, new LinkFrame(List.of(line), Set.of(), Set.of(), Map.of()));

@@ -1,5 +1,4 @@
 package hearsay.ui.graph.link;
-import hearsay.ui.graph.model.CardForm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +8,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.layout.CardLayout;
+import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,14 @@ class LinkPainterTest {
     world.sever(List.of("n2"), List.of("n4"));
     world.sever(List.of("n4"), List.of("n2"));
     var plan =
-        CardLayout.plan(SIZE, SIZE, world.names, "mesh", Map.of(), TextSize.of(DetailLevel.LECTURE, false, 1), CardForm.COUNTER);
+        CardLayout.plan(
+            SIZE,
+            SIZE,
+            world.names,
+            "mesh",
+            Map.of(),
+            TextSize.of(DetailLevel.LECTURE, false, 1),
+            CardForm.COUNTER);
     var frame = DrawnLinks.of(world.snapshot(), plan, LinkFrames.Emphasis.NONE);
     var palette = Palette.of(false);
     var surface = new PixelSurface(SIZE, SIZE, 1);

@@ -1,5 +1,4 @@
 package hearsay.ui.graph.model;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +22,7 @@ import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -106,7 +106,8 @@ class CardStatesTest {
         new ClientRequest(
             2, "n1", new ClientRequest.Write(Operation.of(1)), Status.CONFIRMED, 3, 3, null);
 
-    assertThat(CardLine.of(new Badge(unknown, false, false, Optional.empty(), List.of())).kind()).isEqualTo(LineKind.WARNING);
+    assertThat(CardLine.of(new Badge(unknown, false, false, Optional.empty(), List.of())).kind())
+        .isEqualTo(LineKind.WARNING);
     assertThat(CardLine.of(new Badge(unknown, true, false, Optional.empty(), List.of())))
         .isEqualTo(
             new CardLine(texts.get("earlier", texts.get("write.unknown")), LineKind.EARLIER));
@@ -152,7 +153,9 @@ class CardStatesTest {
   void twelveNodesKeepTheirButtonsOnAProjector(double width, double height) {
     var text = TextSize.of(DetailLevel.LECTURE, true, 1);
 
-    var plan = CardLayout.plan(width, height, List.of(names(12)), "mesh", Map.of(), text, CardForm.COUNTER);
+    var plan =
+        CardLayout.plan(
+            width, height, List.of(names(12)), "mesh", Map.of(), text, CardForm.COUNTER);
 
     assertThat(plan.metrics().size()).isEqualTo(CardSize.SMALL);
   }

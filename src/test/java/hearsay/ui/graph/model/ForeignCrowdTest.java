@@ -38,7 +38,9 @@ class ForeignCrowdTest {
   void strangersNeverMakeOurCardsSmaller(double width, double height, boolean isProjector) {
     var text = TextSize.of(DetailLevel.LECTURE, isProjector, 1);
     var world = GraphWorld.mesh(5).foreign(FIRST_PORT);
-    var alone = CardLayout.plan(width, height, world.names, "mesh", Map.of(), text, CardForm.COUNTER).metrics();
+    var alone =
+        CardLayout.plan(width, height, world.names, "mesh", Map.of(), text, CardForm.COUNTER)
+            .metrics();
 
     for (var count = 2; count <= 300; count++) {
       world.foreign(FIRST_PORT + count);

@@ -48,6 +48,13 @@ class KnifeTest {
   }
 
   private static LinkLine line(CardPlan plan, String from, String to) {
-    return new LinkLine(new Link(from, to), new Route(Segment.between(plan.box(from), plan.box(to))), LinkState.OPEN, LinkState.OPEN, LinkWeight.EAGER, LinkDegradation.NONE, false);
+    return new LinkLine(
+        new Link(from, to),
+        new Route(Segment.between(plan.box(from), plan.box(to))),
+        LinkState.OPEN,
+        LinkState.OPEN,
+        LinkWeight.EAGER,
+        LinkDegradation.NONE,
+        false);
   }
 }

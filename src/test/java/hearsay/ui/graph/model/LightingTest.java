@@ -29,10 +29,16 @@ class LightingTest {
     var now = world.end();
     var frame = new FrameKey(1, 0, 0);
     var rumour =
-        new Rumour(0, "n1", new Tally(1, 0), Map.of(
+        new Rumour(
+            0,
+            "n1",
+            new Tally(1, 0),
+            Map.of(
                 "n1", new Rumour.Receipt(0, 0, 0, null, null, 0),
                 "n2", new Rumour.Receipt(1, now - 1, 0, frame, "n1", 0),
-                "n3", new Rumour.Receipt(2, now, 0, frame, "n2", 0)), null, null);
+                "n3", new Rumour.Receipt(2, now, 0, frame, "n2", 0)),
+            null,
+            null);
 
     var lighting = lit(Selection.NONE, new Highlight.Trace(rumour));
 

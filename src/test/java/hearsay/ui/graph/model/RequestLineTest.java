@@ -93,7 +93,8 @@ class RequestLineTest {
   }
 
   private Badge badge(String node) {
-    return requireNonNull(StatusFollower.at(journal, journal.end(), Optional.empty()).badges().get(node));
+    return requireNonNull(
+        StatusFollower.at(journal, journal.end(), Optional.empty()).badges().get(node));
   }
 
   private void start(long id, String node) {

@@ -13,7 +13,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.cart.CartClaim;

@@ -12,7 +12,7 @@ import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramReader;

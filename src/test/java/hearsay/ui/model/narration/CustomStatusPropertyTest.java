@@ -14,7 +14,7 @@ import hearsay.engine.rule.TestRules;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.claim.ClusterClaim;

@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static hearsay.base.text.Wording.EVENT;
 import static hearsay.base.text.Wording.LAB;
@@ -29,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Predicate;

@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.run.StoryRecorder;
 import hearsay.story.Story;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +21,8 @@ class JoiningTest {
         StoryRecorder.record(story, story.rule() == null ? base : base.withRule(story.rule()))
             .journal();
     return LongStream.rangeClosed(1, journal.end())
-        .mapToObj(position -> StatusFollower.at(journal, position, Optional.empty()).text().detail())
+        .mapToObj(
+            position -> StatusFollower.at(journal, position, Optional.empty()).text().detail())
         .toList();
   }
 

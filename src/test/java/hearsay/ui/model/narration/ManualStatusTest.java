@@ -34,7 +34,8 @@ class ManualStatusTest {
 
   private static Status after(Rule rule, String story, int steps) throws Exception {
     var session = Stories.record(rule, story);
-    return StatusFollower.at(session.journal(), session.bookmarks().get(steps - 1).position(), Optional.empty());
+    return StatusFollower.at(
+        session.journal(), session.bookmarks().get(steps - 1).position(), Optional.empty());
   }
 
   private static Status status(Cluster cluster) {

@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static hearsay.base.text.Wording.LAB;
 import static hearsay.journal.landing.Landings.READING_NANOS;
@@ -23,6 +22,7 @@ import hearsay.ui.model.pulse.ShownMoment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;

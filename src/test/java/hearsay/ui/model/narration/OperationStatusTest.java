@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static hearsay.cluster.Clusters.awaitConverged;
 import static hearsay.cluster.Clusters.both;
@@ -26,8 +25,8 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Topology;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.series.StepSize;
-import hearsay.journal.snapshot.ClusterFold;
 import hearsay.journal.text.EventText;
 import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
@@ -44,6 +43,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;

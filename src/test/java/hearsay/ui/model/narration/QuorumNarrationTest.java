@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import hearsay.ui.model.narration.claim.QuorumSummary;
 import hearsay.ui.model.narration.claim.RequestSentences;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

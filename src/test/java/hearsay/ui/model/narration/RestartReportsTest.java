@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +15,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.narration.counter.CounterClaim;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

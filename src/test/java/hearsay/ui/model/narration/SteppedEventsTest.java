@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import hearsay.teach.lesson.LessonCommands;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -30,7 +30,8 @@ class SteppedEventsTest {
     }
     var withoutPositions = exports.toString().replaceAll("(?m)^([0-9.]+),[0-9]+,", "$1,");
     var bar = StatusFollower.at(journal, journal.end(), Optional.empty()).text();
-    return List.of(SpokenEvents.of(events, 1_000, false), withoutPositions, bar.text(), bar.detail());
+    return List.of(
+        SpokenEvents.of(events, 1_000, false), withoutPositions, bar.text(), bar.detail());
   }
 
   @ParameterizedTest

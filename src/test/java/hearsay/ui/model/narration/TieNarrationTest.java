@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +9,7 @@ import hearsay.journal.verdict.VersionTie;
 import hearsay.run.PlayedStory;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.narration.counter.CounterClaim;
+import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

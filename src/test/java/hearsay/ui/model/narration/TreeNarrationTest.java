@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -20,6 +19,7 @@ import hearsay.ui.model.narration.counter.CounterClaim;
 import hearsay.ui.model.narration.spread.SpreadNarrator;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +44,8 @@ class TreeNarrationTest {
             .isTrue();
 
         var line =
-            (ClusterClaim.Narrated) StatusFollower.at(journal, journal.end(), Optional.empty()).line().orElseThrow();
+            (ClusterClaim.Narrated)
+                StatusFollower.at(journal, journal.end(), Optional.empty()).line().orElseThrow();
 
         var spread = line.updates().getFirst();
         assertThat(spread.directTargets()).as("seed %d", seed).hasSizeBetween(1, fanout);

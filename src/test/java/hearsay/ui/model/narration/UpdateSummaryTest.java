@@ -13,7 +13,7 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.ClusterFold;
+import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.LatestUpdates;
 import hearsay.journal.spread.Spread;

@@ -1,5 +1,4 @@
 package hearsay.ui.model.narration;
-import java.util.Optional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +6,7 @@ import hearsay.journal.merge.Merges;
 import hearsay.ui.model.format.JournalTimes;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class WhyMergeTest {

@@ -7,7 +7,7 @@ import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.Group;
+import hearsay.journal.sides.Group;
 import hearsay.run.RunController;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.model.command.CommandGate;

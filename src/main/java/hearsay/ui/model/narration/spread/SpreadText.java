@@ -8,8 +8,8 @@ import static hearsay.ui.model.narration.spread.SpreadNarrator.updateName;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.node.InjectedBug;
+import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.Group;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;

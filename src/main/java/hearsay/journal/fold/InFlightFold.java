@@ -1,7 +1,8 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.InFlightMessage;
 import java.util.ArrayList;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;

@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import java.util.HashMap;
 import java.util.HashSet;

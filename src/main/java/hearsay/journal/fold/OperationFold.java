@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -17,6 +17,12 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.OperationSet;
+import hearsay.journal.sides.Group;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Environment;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.LostUpdates;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

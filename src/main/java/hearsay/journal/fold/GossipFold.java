@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.peer.Reception;
@@ -7,7 +7,12 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.GossipCall;
 import hearsay.journal.snapshot.GossipCall.Progress;
+import hearsay.journal.snapshot.GossipRounds;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.SpreadCurve;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PVector;

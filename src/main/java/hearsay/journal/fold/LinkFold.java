@@ -1,10 +1,13 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.snapshot.SocketSnapshot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;

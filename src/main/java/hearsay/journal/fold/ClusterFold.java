@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import static java.util.stream.Collectors.toMap;
 
@@ -19,6 +19,16 @@ import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
 import hearsay.journal.event.Requests;
 import hearsay.journal.event.Step;
+import hearsay.journal.sides.Reachability;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.Environment;
+import hearsay.journal.snapshot.GossipRounds;
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.LinkSnapshot;
+import hearsay.journal.snapshot.NodeActivityText;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.snapshot.RuleFaults;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;

@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -9,6 +9,8 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Requests;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;

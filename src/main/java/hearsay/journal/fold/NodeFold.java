@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
@@ -14,6 +14,11 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.snapshot.Environment;
+import hearsay.journal.snapshot.LogRecord;
+import hearsay.journal.snapshot.NodeActivityText;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.PnOperations;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;

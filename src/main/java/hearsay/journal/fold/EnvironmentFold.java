@@ -1,9 +1,13 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.DiscoverySnapshot;
+import hearsay.journal.snapshot.Environment;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.RuleFaults;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;

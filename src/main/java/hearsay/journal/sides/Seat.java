@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.sides;
 
 import hearsay.journal.event.NodeNames;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
@@ -7,6 +7,9 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.engine.protocol.StateDigest;
+import hearsay.journal.snapshot.LogRecord;
+import hearsay.journal.snapshot.NodeActivityText;
+import hearsay.journal.snapshot.NodeSnapshot;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 import org.pcollections.PVector;

@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.sides;
 
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package hearsay.journal.snapshot;
+package hearsay.journal.fold;
 
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
@@ -6,6 +6,8 @@ import hearsay.journal.event.BroadcastLedger;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
+import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.LinkSnapshot;
 import java.util.function.Predicate;
 
 /// The part of [ClusterFold] that updates the [BroadcastLedger].

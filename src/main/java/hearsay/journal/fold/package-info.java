@@ -1,0 +1,2 @@
+/// The deterministic fold that applies journal entries to a snapshot of the cluster.
+package hearsay.journal.fold;
