@@ -6,9 +6,9 @@ import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
@@ -48,7 +48,7 @@ final class DiagramProbe implements Probe {
     var pictures = onScreen(() -> new WindowProbe.Pictures(scene));
     onScreen(() -> {
       lab.appearance().levelProperty().set(DetailLevel.EXPLORE);
-      lab.sessions().show(session, "scrolling");
+      lab.recordings().show(session, "scrolling");
       return lab;
     });
     WindowProbe.rest(effort.span());
@@ -115,7 +115,7 @@ final class DiagramProbe implements Probe {
   }
 
   /// Returns a trace in which each message arrives after the next one is sent.
-  private static Session trace(int messages) throws IOException {
+  private static Recording trace(int messages) throws IOException {
     var random = new Random(1);
     var text = new StringBuilder();
     var arrival = "";
@@ -129,8 +129,8 @@ final class DiagramProbe implements Probe {
     try (var folder = DiskFolder.create()) {
       var file = folder.path("trace.jsonl");
       Files.writeString(file, (text + arrival).replace('\'', '"'));
-      return SessionLoader.read(file, _ -> {});
-    } catch (SessionException e) {
+      return RecordingLoader.read(file, _ -> {});
+    } catch (RecordingException e) {
       throw new IOException(e.getMessage(), e);
     }
   }

@@ -1,7 +1,7 @@
 package hearsay.bench;
 
 import hearsay.bench.CommandTimes.Run;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,9 @@ record PracticeProblems(Venue venue) implements Benchmark {
     var play = new Run("rule play", 0, venue.program(List.of("rule", "play", "pn", "n1+1 n1>n2")));
     var figures = new ArrayList<Figure>();
     for (var topic :
-        effort.equals(Effort.QUICK) ? List.of(Topic.LAMPORT) : List.of(Topic.values())) {
+        effort.equals(Effort.QUICK)
+            ? List.of(PracticeTopic.LAMPORT)
+            : List.of(PracticeTopic.values())) {
       var arguments = List.of("practice", topic.keyword(), "--count", "100", "--json");
       var problems = new Run("100 problems on " + topic.keyword(), 0, venue.program(arguments));
       figures.addAll(CommandTimes.compare(problems, play, effort));

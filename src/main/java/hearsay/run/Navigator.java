@@ -22,8 +22,8 @@ record Navigator(
   void back() {
     var place = script.place();
     var run = place.run();
-    if (script.interlude().isPresent()) {
-      script.setInterlude(null);
+    if (script.unwrittenPress().isPresent()) {
+      script.setUnwrittenPress(null);
     } else if (script.said() > run.saidAtOnce(place.taken())) {
       run.slot.setSaid(place.taken(), script.said() - 1);
     } else if (run.slot.isEntry(place.taken())
@@ -119,10 +119,10 @@ record Navigator(
   }
 
   /// Tells the class of a [#returnToStory], unless it has failed.
-  void announce(Interlude.Return undone) {
+  void announce(UnwrittenPress.Return undone) {
     if (!script.outline().returnsAtNext()) {
       finishGossip(script.place());
-      queue.submit(() -> script.setInterlude(undone));
+      queue.submit(() -> script.setUnwrittenPress(undone));
     }
   }
 
@@ -187,9 +187,9 @@ record Navigator(
     int taken = place.taken();
     var scene = script.next(taken).orElse(null);
     boolean endsScene = script.outline().endsSceneAtNext();
-    script.setInterlude(null);
+    script.setUnwrittenPress(null);
     if (endsScene) {
-      script.setInterlude(Interlude.End.OF_SCENE);
+      script.setUnwrittenPress(UnwrittenPress.End.OF_SCENE);
     } else if (script.said() < script.wordsAfter(taken)) {
       run.slot.setSaid(taken, script.said() + 1);
       finishGossip(place);
@@ -271,14 +271,14 @@ record Navigator(
 
   /// Returns to the replaced run if the action that was to replace it has been refused.
   ///
-  /// @param interlude the one that was shown before the action, after `taken` steps
-  void returnIfRefused(Run run, Optional<Interlude> interlude, int taken) {
+  /// @param unwrittenPress the one that was shown before the action, after `taken` steps
+  void returnIfRefused(Run run, Optional<UnwrittenPress> unwrittenPress, int taken) {
     var replaced = run.replaced.remove(run.taken());
     if (replaced != null && script.isLive()) {
       show(replaced, run.taken());
     }
     if (run.taken() == taken) {
-      interlude.ifPresent(script::setInterlude);
+      unwrittenPress.ifPresent(script::setUnwrittenPress);
     }
   }
 

@@ -113,7 +113,7 @@ public final class Outline {
     return source != null
         && source.equals(script.story().givenAlone)
         && nextScene().filter(Slot::isPlanned).isPresent()
-        && !script.interlude().equals(Optional.of(Interlude.End.OF_SCENE));
+        && !script.unwrittenPress().equals(Optional.of(UnwrittenPress.End.OF_SCENE));
   }
 
   private Optional<Slot> nextScene() {

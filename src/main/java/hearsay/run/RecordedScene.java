@@ -82,7 +82,7 @@ public record RecordedScene(
     }
     return new RecordedScene(
         new Scene(Scene.Kind.STORY, setup, scene.steps(), scene.cues(), scene),
-        atPresentersPace(recorder.session().journal(), Set.copyOf(positions)),
+        atPresentersPace(recorder.recording().journal(), Set.copyOf(positions)),
         presses,
         positions);
   }

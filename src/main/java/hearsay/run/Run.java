@@ -6,7 +6,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Step;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.RunStart;
 import hearsay.journal.steps.StepLog;
@@ -52,7 +52,7 @@ public final class Run {
   /// Where the user has put the nodes, while another layout is shown. A recording has its own, and
   /// a new cluster shares that of its predecessor.
   public static final class Layout {
-    public Map<String, Session.Position> places = Map.of();
+    public Map<String, Recording.Position> places = Map.of();
   }
 
   final Slot slot;
@@ -111,7 +111,7 @@ public final class Run {
     return new Run(new Slot(scene), scene, journal, title, new Layout());
   }
 
-  public static Run of(Session recording, Supplier<String> title) {
+  public static Run of(Recording recording, Supplier<String> title) {
     var run = of(ClusterSettings.of(1), recording.journal(), title);
     run.layout.places = recording.layout();
     run.rows = recording.rows();
@@ -120,7 +120,7 @@ public final class Run {
     return run;
   }
 
-  public static Run ofProblem(Session recording, Supplier<String> title) {
+  public static Run ofProblem(Recording recording, Supplier<String> title) {
     var run = of(recording, title);
     run.isProblem = true;
     return run;

@@ -223,14 +223,15 @@ public final class RunController implements AutoCloseable {
 
   private <T> void actInPast(
       String label, Action<CompletableFuture<T>> action, Callback<T> callback) {
-    var interlude = script.interlude();
+    var unwrittenPress = script.unwrittenPress();
     int taken = script.place().taken();
     launcher.continueHere(
         /* isReplacing= */ true,
         () -> {
           var run = script.live();
           run.setExit(null);
-          var restoring = callback.after(() -> navigator.returnIfRefused(run, interlude, taken));
+          var restoring =
+              callback.after(() -> navigator.returnIfRefused(run, unwrittenPress, taken));
           start(Job.Kind.ALONE, label, action, restoring);
         });
   }
@@ -268,8 +269,8 @@ public final class RunController implements AutoCloseable {
       if (outline.returnsAtNext()) {
         var undone =
             outline.left().isPresent()
-                ? new Interlude.Return(0, List.of(), isComparingStory())
-                : Interlude.Return.from(script.place().run(), isComparingStory());
+                ? new UnwrittenPress.Return(0, List.of(), isComparingStory())
+                : UnwrittenPress.Return.from(script.place().run(), isComparingStory());
         returnToStory();
         submit(() -> navigator.announce(undone));
       } else if (!navigator.next()) {
@@ -285,7 +286,7 @@ public final class RunController implements AutoCloseable {
 
   /// Shows that the story has ended, until the next move or step.
   public void showEnd() {
-    submit(() -> script.setInterlude(Interlude.End.OF_STORY));
+    submit(() -> script.setUnwrittenPress(UnwrittenPress.End.OF_STORY));
   }
 
   /// Makes *Next* show the end of the scene that is now shown, before it goes on to the next one.

@@ -31,10 +31,10 @@ public final class Script {
   /// none.
   private Slot current;
 
-  private @Nullable Interlude interlude;
+  private @Nullable UnwrittenPress unwrittenPress;
 
-  /// The steps before the [#interlude]. A further step or a move on the timeline ends it.
-  private int takenAtInterlude;
+  /// The steps before the [#unwrittenPress]. A further step or a move on the timeline ends it.
+  private int takenAtUnwrittenPress;
 
   public Script(Run first) {
     live = first;
@@ -81,7 +81,7 @@ public final class Script {
     boolean isOther = !run.equals(shown);
     shown = run;
     position = to;
-    interlude = isOther ? null : interlude;
+    unwrittenPress = isOther ? null : unwrittenPress;
     run.slot.noteShown(place().taken());
     if (isOther && slots.contains(run.slot)) {
       current = run.slot;
@@ -95,18 +95,19 @@ public final class Script {
 
   /// Shows the last moment before a step, or the end.
   void moveBefore(Run run, int taken) {
-    interlude = null;
+    unwrittenPress = null;
     moveTo(run, taken < run.taken() ? run.before(taken).position() : END);
   }
 
   /// What takes the place of the story's words, if anything.
-  public Optional<Interlude> interlude() {
-    return Optional.ofNullable(interlude).filter(_ -> place().taken() == takenAtInterlude);
+  public Optional<UnwrittenPress> unwrittenPress() {
+    return Optional.ofNullable(unwrittenPress)
+        .filter(_ -> place().taken() == takenAtUnwrittenPress);
   }
 
-  void setInterlude(@Nullable Interlude next) {
-    interlude = next;
-    takenAtInterlude = place().taken();
+  void setUnwrittenPress(@Nullable UnwrittenPress next) {
+    unwrittenPress = next;
+    takenAtUnwrittenPress = place().taken();
   }
 
   /// Shows the run of a cluster that has just started. A new scene follows the place shown.

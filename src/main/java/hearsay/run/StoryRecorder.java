@@ -9,7 +9,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
@@ -63,8 +63,8 @@ public final class StoryRecorder implements AutoCloseable {
     cluster().awaitDiscovery(); // the base may have a server, whatever the story needs
   }
 
-  /// Plays a story and returns its [#session]. If a custom rule fails, the recording ends there.
-  public static Session record(Story story, ClusterSettings base)
+  /// Plays a story and returns its [#recording]. If a custom rule fails, the recording ends there.
+  public static Recording record(Story story, ClusterSettings base)
       throws IOException, StoryException {
     try (var recorder = new StoryRecorder(story, base)) {
       try {
@@ -74,7 +74,7 @@ public final class StoryRecorder implements AutoCloseable {
           throw refused;
         }
       }
-      return recorder.session();
+      return recorder.recording();
     }
   }
 
@@ -144,10 +144,10 @@ public final class StoryRecorder implements AutoCloseable {
   }
 
   /// Returns the recording since the latest `start over`, with a bookmark after each step.
-  public Session session() {
+  public Recording recording() {
     var live = run.script().live().journal();
     var journal = live.recordedUntil(live.end());
-    return new Session(journal, bookmarks, Map.of(), System.currentTimeMillis());
+    return new Recording(journal, bookmarks, Map.of(), System.currentTimeMillis());
   }
 
   @Override

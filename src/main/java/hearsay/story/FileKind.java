@@ -6,9 +6,9 @@ import hearsay.base.file.TextLines;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.ShellWord;
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
+import hearsay.journal.importer.RecordingLoader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /// a user is most likely to open come first.
 public enum FileKind {
   STORY(StoryFile.EXTENSION),
-  RECORDING(SessionFile.EXTENSION),
+  RECORDING(RecordingFile.EXTENSION),
   TRACE(".jsonl", ".json", ".log"),
   LESSON(".yaml", ".yml"),
   PRESET(".preset"),
@@ -82,12 +82,12 @@ public enum FileKind {
       return named;
     }
     try {
-      var head = SessionLoader.head(file);
+      var head = RecordingLoader.head(file);
       if (DOCUMENT_START.matcher(new String(head, ISO_8859_1)).lookingAt()) {
         return DOCUMENT;
       }
-      return SessionLoader.isRecording(head) ? RECORDING : ofText(lines(head), named);
-    } catch (IOException | SessionException _) {
+      return RecordingLoader.isRecording(head) ? RECORDING : ofText(lines(head), named);
+    } catch (IOException | RecordingException _) {
       return named; // the reader of that kind reports the cause
     }
   }
@@ -127,7 +127,7 @@ public enum FileKind {
       return STORY;
     }
     // A lecture may quote a log on its board, and a log's events may read like steps.
-    if (SessionLoader.isTrace(story.others())) {
+    if (RecordingLoader.isTrace(story.others())) {
       return TRACE;
     }
     if (PAGE_START.matcher(lines.getFirst()).lookingAt()) {
@@ -148,7 +148,7 @@ public enum FileKind {
     return lines.stream().filter(line -> start.matcher(line).lookingAt()).count();
   }
 
-  /// Whether to pass the file to [SessionLoader], which also explains what it cannot recognise.
+  /// Whether to pass the file to [RecordingLoader], which also explains what it cannot recognise.
   public boolean isReplayed() {
     return this == RECORDING || this == TRACE || this == UNKNOWN;
   }

@@ -3,7 +3,7 @@ package hearsay.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.platform.Base64Intrinsics;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.story.StoryFile;
 import java.io.IOException;
 import java.io.StringReader;
@@ -78,7 +78,7 @@ class NativeLaunchersTest {
     var registry = JPACKAGE.resolve("register-file-type.cmd");
     var key = find("(?<=" + extension + "\" /f /ve /d ).+", registry).getFirst();
 
-    assertThat(extension).isIn(SessionFile.EXTENSION, StoryFile.EXTENSION);
+    assertThat(extension).isIn(RecordingFile.EXTENSION, StoryFile.EXTENSION);
     assertThat(find("--file-associations .+", JPACKAGE.resolve("mac.args")))
         .anyMatch(it -> it.endsWith(name + ".properties"));
     assertThat(registry).content().contains(key + "\\shell\\open\\command");

@@ -10,8 +10,8 @@ import hearsay.engine.net.tls.Identity;
 import hearsay.engine.net.tls.TestAuthority;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.LinkSnapshot;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -54,7 +54,7 @@ class EncryptedClusterTest {
           .isNotEmpty()
           .allMatch(event -> "lab7".equals(((JournalEvent.SocketOpened) event).verifiedPeer()));
       var recording = directory.resolve("lesson.hearsay");
-      SessionFile.write(recording, new Session(journal, List.of(), Map.of(), 0), part -> {});
+      RecordingFile.write(recording, new Recording(journal, List.of(), Map.of(), 0), part -> {});
       var text = unpacked(recording);
       assertThat(text).contains("lab7");
       for (var line : Files.readAllLines(files.key())) {

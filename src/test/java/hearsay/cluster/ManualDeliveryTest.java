@@ -23,8 +23,8 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.steps.StepLog;
 import java.io.IOException;
@@ -382,8 +382,8 @@ class ManualDeliveryTest {
     var journal = recorded();
     var file = folder.resolve("manual.hearsay");
 
-    SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), _ -> {});
-    var read = SessionFile.read(file, _ -> {}).journal();
+    RecordingFile.write(file, new Recording(journal, List.of(), Map.of(), 0), _ -> {});
+    var read = RecordingFile.read(file, _ -> {}).journal();
     var lines = new StringBuilder();
     TextFormat.JSONL.write(read, read.begin(), read.end(), lines, _ -> {});
 

@@ -17,8 +17,8 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Requests;
 import hearsay.journal.event.Topology;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.text.RequestText;
 import hearsay.teach.lesson.record.Rerun;
 import java.math.BigInteger;
@@ -189,9 +189,9 @@ class QuorumClusterTest {
       cluster.time().pause();
       cluster.operate("n3", 1).join();
       var compacted = Journal.recorded(cluster.journal().latest(), List.of());
-      SessionFile.write(file, new Session(compacted, List.of(), Map.of(), 0), _ -> {});
+      RecordingFile.write(file, new Recording(compacted, List.of(), Map.of(), 0), _ -> {});
     }
-    var saved = SessionFile.read(file, _ -> {}).journal().latest();
+    var saved = RecordingFile.read(file, _ -> {}).journal().latest();
     assertThat(saved.requests().pending()).isOne();
 
     try (var fork = Clusters.resume(saved, Clusters.settings(3))) {

@@ -9,8 +9,8 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.steps.StepLog;
@@ -105,8 +105,8 @@ class ResumePropertyTest {
 
   private Journal reloaded(Journal journal) throws Exception {
     var file = folder.resolve("run.hearsay");
-    SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), _ -> {});
-    return SessionFile.read(file, _ -> {}).journal();
+    RecordingFile.write(file, new Recording(journal, List.of(), Map.of(), 0), _ -> {});
+    return RecordingFile.read(file, _ -> {}).journal();
   }
 
   private static Map<String, ActorId> actors(ClusterSnapshot at) {

@@ -31,7 +31,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
@@ -392,7 +392,7 @@ class ResumeTest {
   @MethodSource("recordings")
   @Tag("long")
   void aReleasedRecordingResumesOrSaysWhyNot(Path file) throws Exception {
-    var past = SessionFile.read(file, _ -> {}).journal();
+    var past = RecordingFile.read(file, _ -> {}).journal();
     var base = ClusterSettings.of(1);
     for (long position : List.of((past.begin() + past.end()) / 2, past.end())) {
       var moment = past.snapshotAt(position);

@@ -11,8 +11,8 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.GossipCall;
 import hearsay.journal.verdict.Settling;
@@ -228,9 +228,9 @@ class RoundDriverTest {
 
     for (var journal : List.of(cluster.journal(), tail)) {
       var file = folder.resolve("rounds.hearsay");
-      SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), _ -> {});
+      RecordingFile.write(file, new Recording(journal, List.of(), Map.of(), 0), _ -> {});
 
-      assertThat(SessionFile.read(file, _ -> {}).journal().latest().rounds())
+      assertThat(RecordingFile.read(file, _ -> {}).journal().latest().rounds())
           .isEqualTo(end.rounds());
     }
   }

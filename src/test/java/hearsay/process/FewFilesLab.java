@@ -47,7 +47,7 @@ final class FewFilesLab {
   private static void twins() throws IOException {
     try (var lab = new PulsedLab(new ClusterSettings(12, Rule.PN, Topology.MESH, HOP_NANOS, 1))) {
       var choice = lab.model().choice();
-      tell(lab, "beside", () -> choice.askFor(lab.model().twin().variants().getFirst()));
+      tell(lab, "beside", () -> choice.askFor(lab.model().comparison().variants().getFirst()));
       tell(lab, "twenty", () -> choice.shape().setNodes(20));
       tell(lab, "a thousand", () -> choice.shape().setNodes(1_000));
       tell(lab, "one", () -> choice.shape().setNodes(1));
@@ -83,7 +83,7 @@ final class FewFilesLab {
     lab.model().gate().confirmation().confirm();
     lab.pulse();
     var first = lab.model();
-    var second = Objects.requireNonNull(first.twin().shownProperty().get());
+    var second = Objects.requireNonNull(first.comparison().shownProperty().get());
     lab.until(() -> !second.isBusy());
     var shapes =
         Stream.of(first, second)

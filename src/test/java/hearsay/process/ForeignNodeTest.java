@@ -10,9 +10,9 @@ import hearsay.engine.net.discovery.DiscoveryServer;
 import hearsay.engine.net.http.HttpSettings;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.verify.conformance.CaseResult;
+import hearsay.verify.conformance.CaseTopic;
 import hearsay.verify.conformance.ConformanceSuite;
 import hearsay.verify.conformance.NodeUnderTest;
-import hearsay.verify.conformance.Topic;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -113,7 +113,7 @@ class ForeignNodeTest {
           .hasSizeGreaterThan(50)
           .allMatch(judgement ->
               judgement.outcome() == CaseResult.Outcome.PASSED
-                  || judgement.topic() == Topic.OPTIONAL);
+                  || judgement.topic() == CaseTopic.OPTIONAL);
       assertThat(examination.json().path("mark").asString(""))
           .isEqualTo(language == Language.PYTHON_PART0 ? "" : "excellent");
     }

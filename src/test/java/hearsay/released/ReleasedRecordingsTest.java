@@ -8,7 +8,7 @@ import hearsay.base.text.Language;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.file.migration.LegacySentences;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class ReleasedRecordingsTest {
     var counts = Samples.json(file.resolveSibling("events-expected.json"));
     var copy = scratch.resolve("copy.hearsay");
 
-    SessionFile.write(copy, SessionFile.read(file, _ -> {}), _ -> {});
+    RecordingFile.write(copy, RecordingFile.read(file, _ -> {}), _ -> {});
 
     var stored = lines(file, "event");
     var saved = lines(copy, "event");
@@ -63,7 +63,7 @@ class ReleasedRecordingsTest {
   @MethodSource("valueTables")
   void nodesHaveTheRecordedValues(Path table) throws Exception {
     var recording = Path.of(table.toString().replace(".csv", ".hearsay"));
-    var journal = SessionFile.read(recording, _ -> {}).journal();
+    var journal = RecordingFile.read(recording, _ -> {}).journal();
     var csv = new StringBuilder();
 
     TextFormat.CSV.write(journal, journal.begin(), journal.end(), csv, _ -> {});
@@ -79,7 +79,7 @@ class ReleasedRecordingsTest {
   void everyEventTypeHasASample() throws Exception {
     var sampled = new HashSet<Class<?>>();
     for (var file : recordings()) {
-      var journal = SessionFile.read(file, _ -> {}).journal();
+      var journal = RecordingFile.read(file, _ -> {}).journal();
       for (long position = journal.begin(); position < journal.end(); position++) {
         sampled.add(journal.entry(position).event().getClass());
       }
@@ -93,7 +93,7 @@ class ReleasedRecordingsTest {
   void everyKindOfStepHasASample() throws Exception {
     var sampled = new HashSet<Class<?>>();
     for (var file : recordings()) {
-      for (var entry : SessionFile.read(file, _ -> {}).journal().read(0, Integer.MAX_VALUE)) {
+      for (var entry : RecordingFile.read(file, _ -> {}).journal().read(0, Integer.MAX_VALUE)) {
         if (entry.event() instanceof JournalEvent.Stepped(var step, _)) {
           sampled.add(step.getClass());
         }
@@ -107,7 +107,7 @@ class ReleasedRecordingsTest {
   @MethodSource("recordings")
   @Tag("long")
   void storedLossReasonsAreTranslated(Path file) throws Exception {
-    var journal = SessionFile.read(file, _ -> {}).journal();
+    var journal = RecordingFile.read(file, _ -> {}).journal();
     var reasons = new HashSet<Detail>();
     journal
         .latest()

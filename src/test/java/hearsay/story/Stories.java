@@ -2,7 +2,7 @@ package hearsay.story;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.run.StoryRecorder;
 import hearsay.verify.rule.ModelStory;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class Stories {
         .collect(Collectors.joining(".*"));
   }
 
-  public static Session record(Rule rule, String text) throws IOException, StoryException {
+  public static Recording record(Rule rule, String text) throws IOException, StoryException {
     return StoryRecorder.record(Story.parse(text), ClusterSettings.of(1).withRule(rule));
   }
 }

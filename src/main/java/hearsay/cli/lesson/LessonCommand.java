@@ -5,8 +5,8 @@ import hearsay.base.text.Printable;
 import hearsay.cli.option.InputFile;
 import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.CommandTexts;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.story.FileKind;
 import hearsay.teach.course.Course;
 import hearsay.teach.lesson.Lesson;
@@ -140,7 +140,7 @@ public final class LessonCommand {
     @Spec private CommandSpec spec;
 
     @Parameters(index = "0", paramLabel = "RECORDING.hearsay", descriptionKey = "session")
-    private Path session;
+    private Path recording;
 
     @Parameters(
         index = "1",
@@ -154,18 +154,19 @@ public final class LessonCommand {
       if (Files.exists(file)) {
         throw new IOException(CommandTexts.get("taken", file));
       }
-      if (!FileKind.of(session).isReplayed()) {
-        InputFile.require(session, FileKind.RECORDING);
+      if (!FileKind.of(recording).isReplayed()) {
+        InputFile.require(recording, FileKind.RECORDING);
       }
       try {
-        var problems = LessonRecorder.record(SessionLoader.read(session, part -> {}), file);
+        var problems = LessonRecorder.record(RecordingLoader.read(recording, part -> {}), file);
         problems.forEach(spec.commandLine().getErr()::println);
         spec.commandLine()
             .getOut()
             .println("Wrote " + file + ". The comments in the file explain what to fill in.");
         return problems.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
-      } catch (SessionException broken) {
-        throw new IOException(CommandTexts.get("unreadable", session, broken.getMessage()), broken);
+      } catch (RecordingException broken) {
+        throw new IOException(
+            CommandTexts.get("unreadable", recording, broken.getMessage()), broken);
       } catch (IllegalArgumentException noName) {
         throw new ParameterException(spec.commandLine(), noName.getMessage(), noName);
       }

@@ -3,7 +3,7 @@ package hearsay.cli.rule;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.causality.Timestamp;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.EventState;
@@ -30,7 +30,7 @@ final class ClockTable {
   private final boolean hasDetail;
 
   /// Lists the events of a story's recording, which has a bookmark after each step and its gossip.
-  ClockTable(Session story, boolean hasDetail) {
+  ClockTable(Recording story, boolean hasDetail) {
     this.hasDetail = hasDetail;
     run = RunEvents.of(story.journal(), story.journal().end());
     steps = story.bookmarks();

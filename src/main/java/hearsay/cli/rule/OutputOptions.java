@@ -4,8 +4,8 @@ import hearsay.base.file.AtomicFile;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.Display;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.run.StoryRecorder;
 import hearsay.story.Lecture;
 import hearsay.story.Story;
@@ -39,7 +39,7 @@ final class OutputOptions implements CommandFiles.User {
 
   @Override
   public void declare(CommandFiles files) {
-    files.writes(save, SessionFile.EXTENSION);
+    files.writes(save, RecordingFile.EXTENSION);
   }
 
   boolean isJson() {
@@ -91,7 +91,7 @@ final class OutputOptions implements CommandFiles.User {
     command.getOut().flush();
     if (save != null) {
       try {
-        SessionFile.write(save, record(rule, story), _ -> {});
+        RecordingFile.write(save, record(rule, story), _ -> {});
       } catch (StoryException e) {
         throw new IOException(e.getMessage(), e);
       }
@@ -100,7 +100,7 @@ final class OutputOptions implements CommandFiles.User {
     }
   }
 
-  private static Session record(NamedRule rule, Story story)
+  private static Recording record(NamedRule rule, Story story)
       throws IOException, StoryException, InterruptedException {
     var base = StoryRecorder.WATCHABLE;
     return switch (rule) {

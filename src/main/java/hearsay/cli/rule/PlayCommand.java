@@ -11,7 +11,7 @@ import hearsay.cli.support.Usage;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.run.StoryRecorder;
 import hearsay.story.FileKind;
 import hearsay.story.Lecture;
@@ -303,7 +303,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     }
   }
 
-  private static Session record(Story story, ClusterSettings base)
+  private static Recording record(Story story, ClusterSettings base)
       throws IOException, StoryException {
     try (var recorder = new StoryRecorder(story, base)) {
       try {
@@ -314,7 +314,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
         }
         throw stopped;
       }
-      return recorder.session();
+      return recorder.recording();
     }
   }
 }

@@ -20,8 +20,8 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.engine.server.ShutdownHooks;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.record.DivergencePoint;
 import hearsay.teach.lesson.record.Rerun;
@@ -260,25 +260,25 @@ final class CampaignOptions implements CommandFiles.User {
 
   @Override
   public void declare(CommandFiles files) {
-    files.writes(save, SessionFile.EXTENSION);
+    files.writes(save, RecordingFile.EXTENSION);
   }
 
   /// Handles `--real`, `--json`, `--save` and `--open`. `--open` is handled last because it blocks.
   private int show(Schedule schedule, Optional<SimulationBatch.Failure> failure, ObjectNode json)
       throws IOException, InterruptedException {
-    var session = isRunWanted() ? session(schedule) : null;
-    if (session != null && isReal) {
-      reportRealRun(Rerun.of(session.journal()).play(), json.putObject("real"));
+    var recording = isRunWanted() ? recording(schedule) : null;
+    if (recording != null && isReal) {
+      reportRealRun(Rerun.of(recording.journal()).play(), json.putObject("real"));
     }
     print(json);
-    if (session != null && (save != null || isOpened)) {
+    if (recording != null && (save != null || isOpened)) {
       saveAndOpen(
-          session, failure.map(SimulationBatch.Failure::seed).orElse(schedule.settings().seed()));
+          recording, failure.map(SimulationBatch.Failure::seed).orElse(schedule.settings().seed()));
     }
     return failure.isPresent() ? ExitCode.SOFTWARE : ExitCode.OK;
   }
 
-  private Session session(Schedule schedule) {
+  private Recording recording(Schedule schedule) {
     var outcome = Simulation.record(schedule);
     // With an injected bug, continue past the violation to show its consequences.
     boolean isDemonstrated = outcome.violation().isPresent() && bug != InjectedBug.NONE;
@@ -288,7 +288,7 @@ final class CampaignOptions implements CommandFiles.User {
         isMinimal && !isDemonstrated
             ? List.of(new Bookmark(journal.end(), "Lost update"))
             : bookmarks(outcome.violation(), schedule.settings().rule(), journal.end());
-    return new Session(journal, marks, Map.of(), Session.NO_TIMESTAMP);
+    return new Recording(journal, marks, Map.of(), Recording.NO_TIMESTAMP);
   }
 
   private void reportRealRun(Rerun.Outcome real, ObjectNode json) {
@@ -333,15 +333,17 @@ final class CampaignOptions implements CommandFiles.User {
         : List.of(broken);
   }
 
-  private void saveAndOpen(Session session, long seed) throws IOException, InterruptedException {
-    var file = save != null ? save : temporaryFile("seed-" + seed + SessionFile.EXTENSION);
-    SessionFile.write(file, session, part -> {});
+  private void saveAndOpen(Recording recording, long seed)
+      throws IOException, InterruptedException {
+    var file = save != null ? save : temporaryFile("seed-" + seed + RecordingFile.EXTENSION);
+    RecordingFile.write(file, recording, part -> {});
     if (save != null) {
       textOut().println("Recording: " + file.toAbsolutePath());
     }
     if (isOpened) {
       textOut().flush();
-      var at = new PointInTime(PointInTime.Unit.EVENTS, session.bookmarks().getFirst().position());
+      var at =
+          new PointInTime(PointInTime.Unit.EVENTS, recording.bookmarks().getFirst().position());
       var first = new Moment(at, "", "");
       new LabLauncher(LabOptions.of(file, first), textOut(), spec.commandLine().getErr()).run();
     }

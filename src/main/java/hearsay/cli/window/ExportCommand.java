@@ -19,9 +19,9 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.StoryBookmarks;
@@ -174,11 +174,11 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   /// @param target null for standard output
-  private void convert(Session session, @Nullable Path target) throws IOException {
-    if (!session.warnings().isEmpty()) {
-      note(session.warnings());
+  private void convert(Recording recording, @Nullable Path target) throws IOException {
+    if (!recording.warnings().isEmpty()) {
+      note(recording.warnings());
     }
-    var journal = session.journal();
+    var journal = recording.journal();
     if (from != null && to != null && from.isAfter(to, journal)) {
       throw Usage.error(spec, "position.order", from, to);
     }
@@ -189,13 +189,13 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
         .ifPresent(this::note);
     createFolder();
     if (target == null || format.isText()) {
-      write(session, target);
+      write(recording, target);
     } else if (format.isPicture()) {
-      draw(session, target);
+      draw(recording, target);
     } else {
       var range = new PageExport.Range(first(journal), positionOr(to, journal, journal.end()), at);
       PageExport.write(
-          session, baseName(), range, new PageOptions(view, labels, isBlank), target, _ -> {});
+          recording, baseName(), range, new PageOptions(view, labels, isBlank), target, _ -> {});
     }
   }
 
@@ -273,7 +273,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     return kind() == FileKind.STORY;
   }
 
-  private Session read() throws IOException {
+  private Recording read() throws IOException {
     try {
       if (isStory()) {
         var lecture = StoryArgument.read(spec, file);
@@ -290,7 +290,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
         }
         // A bookmark marks the end of a step, so in a picture its name would cover the next one.
         return format.isPicture()
-            ? new Session(played.journal(), List.of(), played.layout(), played.savedMillis())
+            ? new Recording(played.journal(), List.of(), played.layout(), played.savedMillis())
             : played;
       }
       if (!kind().isReplayed()) {
@@ -300,10 +300,10 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
       if (nearMiss.isPresent()) {
         throw new IOException(nearMiss.get());
       }
-      return SessionLoader.read(file, part -> {});
+      return RecordingLoader.read(file, part -> {});
     } catch (StoryException wrong) {
       throw StoryArgument.error(spec, file, wrong);
-    } catch (SessionException e) {
+    } catch (RecordingException e) {
       throw new IOException(CommandTexts.get("unreadable", file, e.getMessage()), e);
     }
   }
@@ -319,8 +319,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     return scene.number().isPresent() ? base + "-" + scene.number().getAsInt() : base;
   }
 
-  private void write(Session session, @Nullable Path target) throws IOException {
-    var journal = session.journal();
+  private void write(Recording recording, @Nullable Path target) throws IOException {
+    var journal = recording.journal();
     var first = first(journal);
     var end = format.text().isSnapshot() && at != null ? at : to;
     var last = positionOr(end, journal, Math.max(first, journal.end()));
@@ -339,12 +339,12 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     }
   }
 
-  private void draw(Session session, Path target) throws IOException {
+  private void draw(Recording recording, Path target) throws IOException {
     if (at != null && (format == ExportFormat.GIF || format == ExportFormat.APNG)) {
       note(CommandTexts.get("position.stretch"));
     }
     Display.useHeadless();
-    var journal = session.journal();
+    var journal = recording.journal();
     var first = first(journal);
     var last = positionOr(to, journal, Math.max(first, journal.end()));
     var options =
@@ -360,7 +360,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
             OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
                 Labelling.of(labels == null ? EventLabels.NONE : labels, isBlank)),
             isPlain ? null : storyTitle.isEmpty() ? baseName() : storyTitle,
-            isStory() || isRecordedStory(session));
+            isStory() || isRecordedStory(recording));
     var drawn =
         switch (view) {
           case DIAGRAM -> PictureExport.View.DIAGRAM;
@@ -368,16 +368,17 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
           case GRAPH, BOTH -> PictureExport.View.GRAPH;
           case null -> PictureExport.View.GRAPH;
         };
-    var note = PictureExport.write(session, format.picture(), drawn, options, target, part -> {});
+    var note = PictureExport.write(recording, format.picture(), drawn, options, target, part -> {});
     if (!note.isEmpty()) {
       note(note);
     }
   }
 
-  private static boolean isRecordedStory(Session session) {
-    var journal = session.journal();
-    return !session.bookmarks().isEmpty()
-        && !StoryBookmarks.among(session.bookmarks(), StepLog.of(journal), journal.latest().names())
+  private static boolean isRecordedStory(Recording recording) {
+    var journal = recording.journal();
+    return !recording.bookmarks().isEmpty()
+        && !StoryBookmarks.among(
+                recording.bookmarks(), StepLog.of(journal), journal.latest().names())
             .isEmpty();
   }
 

@@ -124,9 +124,9 @@ public final class LabArguments {
   private @Nullable String voice;
 
   @Parameters(arity = "0..1", paramLabel = "FILE", descriptionKey = "recording")
-  private @Nullable Path session;
+  private @Nullable Path recording;
 
-  /// The story to present, which takes the place of [#session].
+  /// The story to present, which takes the place of [#recording].
   private @Nullable Lecture story;
 
   private @Nullable Path storyFile;
@@ -193,19 +193,19 @@ public final class LabArguments {
     if (ruleFile != null && program.command() == null) {
       InputFile.requireRule(spec, ruleFile);
     }
-    if (session != null && !FileKind.of(session).isReplayed()) {
-      if (!Display.isOnlyOutput() && FileKind.ofName(session) != FileKind.RULE) {
-        InputFile.require(session, FileKind.STORY);
+    if (recording != null && !FileKind.of(recording).isReplayed()) {
+      if (!Display.isOnlyOutput() && FileKind.ofName(recording) != FileKind.RULE) {
+        InputFile.require(recording, FileKind.STORY);
       }
       try {
-        readStory(spec, session);
+        readStory(spec, recording);
       } catch (ParameterException wrong) {
         if (!Display.isOnlyOutput()) {
           throw wrong;
         }
-        storyFile = session; // the window reads it again, and shows the error
+        storyFile = recording; // the window reads it again, and shows the error
         lesson = "";
-        session = null;
+        recording = null;
       }
     }
     var opening = opening(spec);
@@ -221,9 +221,9 @@ public final class LabArguments {
     if (bug != InjectedBug.NONE && (!isPnCounter() || lesson != null)) {
       throw Usage.error(spec, "mistake.lesson");
     }
-    if (session != null && !Files.isRegularFile(session)) {
-      InputFile.refuseNearMiss(spec, session);
-      throw Usage.error(spec, "unknown", session);
+    if (recording != null && !Files.isRegularFile(recording)) {
+      InputFile.refuseNearMiss(spec, recording);
+      throw Usage.error(spec, "unknown", recording);
     }
     var home = engine.find(spec);
     checkConsistency(spec);
@@ -233,7 +233,7 @@ public final class LabArguments {
             || discovery != null
             || seats != null
             || lesson != null
-            || session != null;
+            || recording != null;
     var hasOwnNetwork = topology != null || discoveryPort != null || host != null || tls != null;
     if (home != null && (hasOwnScenario || hasOwnNetwork || !consistency.isEventual())) {
       throw Usage.error(spec, "engine.only");
@@ -284,7 +284,7 @@ public final class LabArguments {
     rule = read.stories().getFirst().rule();
     nodes = read.stories().getFirst().opening().nodes();
     lesson = ""; // not even that of a preset
-    session = null;
+    recording = null;
   }
 
   private ListenConfig listenConfig() throws IOException {
@@ -299,8 +299,8 @@ public final class LabArguments {
     if (rule != null) {
       throw Usage.error(spec, "own.rule", named);
     }
-    if (opening.lesson() != null || session != null) {
-      throw Usage.error(spec, session == null ? "own.lesson" : "own.recording", named);
+    if (opening.lesson() != null || recording != null) {
+      throw Usage.error(spec, recording == null ? "own.lesson" : "own.recording", named);
     }
     for (var option : counterOptions().entrySet()) {
       if (option.getValue()) {
@@ -377,7 +377,7 @@ public final class LabArguments {
     if (gossip == null) {
       return;
     }
-    if (opening.lesson() != null || session != null || (isKiosk && hasRounds())) {
+    if (opening.lesson() != null || recording != null || (isKiosk && hasRounds())) {
       throw Usage.error(spec, "gossip.scenario");
     }
     if (hasRounds()
@@ -407,7 +407,7 @@ public final class LabArguments {
   private void checkManual(CommandSpec spec, Opening opening) {
     var hasOwnScenario =
         opening.lesson() != null
-            || session != null
+            || recording != null
             || engine.isChosen()
             || seats != null
             || isKiosk;
@@ -420,7 +420,7 @@ public final class LabArguments {
   private void checkConsistency(CommandSpec spec) {
     var isUnsupported = !isPnCounter() || bug.affectsReplication();
     if (!consistency.isEventual()
-        && (isUnsupported || lesson != null || session != null || isKiosk)) {
+        && (isUnsupported || lesson != null || recording != null || isKiosk)) {
       throw Usage.error(spec, "consistency.only");
     }
     var needed = Math.max(consistency.write().count(), consistency.read().count());
@@ -446,7 +446,7 @@ public final class LabArguments {
             isKiosk ? GossipStyle.TREE : gossip,
             isManual);
     var network = new LabOptions.Network(discovery, port, listen);
-    var source = new LabOptions.Source(moment.of(spec, session), opening.lesson(), home, null);
+    var source = new LabOptions.Source(moment.of(spec, recording), opening.lesson(), home, null);
     var options = new LabOptions(setup, network, source, opening.look(), level, isFresh);
     var command = spec.commandLine();
     return new LabLauncher(options, command.getOut(), command.getErr());
@@ -455,7 +455,7 @@ public final class LabArguments {
   private int openClass(CommandSpec spec, Opening opening, int size)
       throws IOException, InterruptedException {
     Usage.checkRange(spec, "--class", 1, Classroom.MAX_SIZE, size);
-    if (discovery != null || discoveryPort != null || tls != null || session != null) {
+    if (discovery != null || discoveryPort != null || tls != null || recording != null) {
       throw Usage.error(spec, "class.own");
     }
     if (!Display.isConfigured()) {

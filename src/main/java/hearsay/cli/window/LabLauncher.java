@@ -51,7 +51,7 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
   }
 
   private boolean isTourSuitable() {
-    return options.source().session() == null && options.source().ownRule() == null;
+    return options.source().recording() == null && options.source().ownRule() == null;
   }
 
   private int withoutDisplay() throws IOException {
@@ -59,8 +59,9 @@ public record LabLauncher(LabOptions options, PrintWriter out, PrintWriter err) 
       throw new IOException(
           CommandTexts.get("display.rule", options.source().ownRule().rule().name()));
     }
-    if (options.source().session() != null) {
-      throw new IOException(CommandTexts.get("display.session", options.source().session().file()));
+    if (options.source().recording() != null) {
+      throw new IOException(
+          CommandTexts.get("display.session", options.source().recording().file()));
     }
     warnNoDisplay();
     return TourCommand.play(out, TOUR_DIRECTORY, null, tourNodes(), Rule.COUNTERS);

@@ -2,7 +2,7 @@ package hearsay.cli.window;
 
 import hearsay.cli.option.PointInTimeConverter;
 import hearsay.cli.support.Usage;
-import hearsay.ui.model.LabOptions.FirstSession;
+import hearsay.ui.model.LabOptions.FirstRecording;
 import hearsay.ui.model.format.Moment;
 import hearsay.ui.model.format.PointInTime;
 import java.nio.file.Path;
@@ -21,11 +21,11 @@ final class MomentOptions {
   @Option(names = "--note", paramLabel = "TEXT")
   private String note = "";
 
-  @Nullable FirstSession of(CommandSpec spec, @Nullable Path file) {
+  @Nullable FirstRecording of(CommandSpec spec, @Nullable Path file) {
     var moment = new Moment(at, selection, note);
     if (file == null && !moment.equals(Moment.ANY)) {
       throw Usage.error(spec, "moment.unnamed");
     }
-    return file == null ? null : new FirstSession(file, moment);
+    return file == null ? null : new FirstRecording(file, moment);
   }
 }

@@ -20,8 +20,8 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
 import hearsay.teach.practice.Pair;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.lesson.Practice;
 import java.io.IOException;
@@ -97,7 +97,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
 
   /// Returns the story's file, or null if the subject is a topic or a mistyped one.
   private @Nullable Path file() {
-    if (subject == null || Topic.parse(subject.strip()).isPresent()) {
+    if (subject == null || PracticeTopic.parse(subject.strip()).isPresent()) {
       return null;
     }
     var file = CommandFiles.path(subject);
@@ -107,7 +107,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
 
   private int problems(@Nullable PracticeSheets sheets) throws IOException, InterruptedException {
     boolean isWindow = !isJson && sheets == null;
-    var topic = subject == null && isWindow ? Topic.LAMPORT : topic();
+    var topic = subject == null && isWindow ? PracticeTopic.LAMPORT : topic();
     refuse("practice.topic", "--labels");
     scene.refuse();
     Usage.checkRange(spec, "--count", 1, Problem.MAX_COUNT, count);
@@ -132,7 +132,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   }
 
   /// Whatever the command line leaves open is as the student left it.
-  private void show(Practice practice, Topic topic) {
+  private void show(Practice practice, PracticeTopic topic) {
     if (seed != null) {
       practice.open(topic, difficulty, seed, count);
     } else if (spec.commandLine().getParseResult().hasMatchedOption("--difficulty")) {
@@ -144,9 +144,9 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
     }
   }
 
-  private Topic topic() {
+  private PracticeTopic topic() {
     var known =
-        Stream.of(Topic.values())
+        Stream.of(PracticeTopic.values())
             .map(it -> it.keyword() + " (" + Course.ofProblems(it).number() + ")")
             .collect(Collectors.joining(", "));
     var name = Objects.requireNonNullElse(subject, "").strip();
@@ -155,7 +155,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
         subject == null
             ? "practice.missing"
             : inCourse.isEmpty() ? "practice.unknown" : "practice.none";
-    return Topic.parse(name)
+    return PracticeTopic.parse(name)
         .or(() -> inCourse.flatMap(CourseTopic::problems))
         .orElseThrow(() -> Usage.error(spec, key, Printable.shortened(name), known));
   }
@@ -222,8 +222,8 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
 
   /// A step of a teacher's story may have several events, or none.
   private void print(Handout handout) {
-    var steps = handout.session().bookmarks();
-    var json = Json.object().put("rule", handout.session().journal().latest().rule().keyword());
+    var steps = handout.recording().bookmarks();
+    var json = Json.object().put("rule", handout.recording().journal().latest().rule().keyword());
     handout.story().lastSteps().forEach(json.putArray("steps")::add);
     var boxes = json.putArray("boxes");
     for (var box : handout.exercise().boxes()) {

@@ -8,7 +8,7 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Display;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.ui.tour.LessonTour;
 import hearsay.ui.tour.Tour;
 import java.io.IOException;
@@ -53,7 +53,7 @@ public final class TourCommand implements Callable<Integer>, CommandFiles.User {
   @Override
   public void declare(CommandFiles files) {
     files.writesInto(out, ".*\\.png");
-    files.writes(save, SessionFile.EXTENSION);
+    files.writes(save, RecordingFile.EXTENSION);
   }
 
   @Override

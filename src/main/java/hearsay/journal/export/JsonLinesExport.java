@@ -2,7 +2,7 @@ package hearsay.journal.export;
 
 import hearsay.base.text.Printable;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingJson;
 import hearsay.journal.file.StoredNames;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -47,7 +47,7 @@ public final class JsonLinesExport {
   /// Converts an exported event to the JSON trace format. Returns empty if that format has no
   /// equivalent event.
   public static Optional<ObjectNode> toTraceEvent(JsonNode object) {
-    var line = SessionJson.MAPPER.createObjectNode();
+    var line = RecordingJson.MAPPER.createObjectNode();
     var link = object.path("link");
     line.set("node", object.path("node"));
     line.set("id", object.path("frame"));
@@ -84,16 +84,16 @@ public final class JsonLinesExport {
 
   private static String text(JournalEntry entry, BigDecimal seconds, List<String> omitted) {
     var object =
-        SessionJson.MAPPER
+        RecordingJson.MAPPER
             .createObjectNode()
             .put("position", entry.position() + 1)
             .put("seconds", seconds)
             .put("time", Instant.ofEpochMilli(entry.wallMillis()).toString())
             .put("clusterNanos", entry.atNanos())
             .put("event", StoredNames.typeOf(entry.event().getClass()));
-    ObjectNode parts = SessionJson.MAPPER.valueToTree(entry.event());
+    ObjectNode parts = RecordingJson.MAPPER.valueToTree(entry.event());
     parts.remove("type");
     parts.remove(omitted);
-    return Printable.json(SessionJson.MAPPER.writeValueAsString(object.setAll(parts)));
+    return Printable.json(RecordingJson.MAPPER.writeValueAsString(object.setAll(parts)));
   }
 }

@@ -5,7 +5,7 @@ import hearsay.journal.causality.VectorClocks;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingJson;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.EventText;
 import java.io.IOException;
@@ -100,7 +100,7 @@ public final class ShivizExport {
   private String clock(Map<String, Long> clock) {
     var byHost = new TreeMap<String, Long>();
     clock.forEach((node, count) -> byHost.put(host(node), count));
-    return SessionJson.MAPPER.writeValueAsString(byHost);
+    return RecordingJson.MAPPER.writeValueAsString(byHost);
   }
 
   private String host(String node) {

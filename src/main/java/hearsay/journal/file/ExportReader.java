@@ -31,7 +31,7 @@ public final class ExportReader {
   public ExportReader(MemoryBudget budget) {
     this.budget = budget;
     json =
-        SessionJson.MAPPER
+        RecordingJson.MAPPER
             .reader()
             .withAttribute(StateTable.class, states)
             .withAttribute(MemoryBudget.class, budget)
@@ -55,7 +55,7 @@ public final class ExportReader {
       check.finish();
       check.explain(entries.size());
       return Optional.of(Journal.recorded(ClusterSnapshot.EMPTY, entries));
-    } catch (SessionException | RuntimeException _) {
+    } catch (RecordingException | RuntimeException _) {
       return Optional.empty();
     }
   }
@@ -72,7 +72,7 @@ public final class ExportReader {
 
   private JsonNode withNumberedStates(JsonNode value) {
     if (value.has("entries") && value.has("version")) {
-      var totals = json.treeToValue(value, SessionTypes.Totals.class);
+      var totals = json.treeToValue(value, RecordingTypes.Totals.class);
       var state = PnCounter.of(new TreeMap<>(totals.entries()));
       return IntNode.valueOf(numbers.computeIfAbsent(state, this::add));
     }

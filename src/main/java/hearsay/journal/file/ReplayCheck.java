@@ -28,7 +28,7 @@ final class ReplayCheck {
   private ClusterSnapshot snapshot;
   private Rule rule;
 
-  ReplayCheck(ClusterSnapshot base, long line) throws SessionException {
+  ReplayCheck(ClusterSnapshot base, long line) throws RecordingException {
     snapshot = base;
     rule = base.rule();
     StoredRules.check(base);
@@ -36,7 +36,7 @@ final class ReplayCheck {
     explain(line);
   }
 
-  void accept(JournalEntry entry, long line) throws SessionException {
+  void accept(JournalEntry entry, long line) throws RecordingException {
     if (entry.event() instanceof JournalEvent.ClusterStarted started) {
       rule = started.rule();
     }
@@ -49,7 +49,7 @@ final class ReplayCheck {
     }
   }
 
-  void finish() throws SessionException {
+  void finish() throws RecordingException {
     try {
       var next = ClusterFold.apply(snapshot, entries);
       if (!entries.isEmpty()) {
@@ -64,7 +64,7 @@ final class ReplayCheck {
   }
 
   /// Checks that an `Explanation` of the current snapshot can be built. This check is slow.
-  void explain(long line) throws SessionException {
+  void explain(long line) throws RecordingException {
     try {
       Explanation.of(snapshot);
     } catch (RuntimeException e) {
@@ -72,7 +72,7 @@ final class ReplayCheck {
     }
   }
 
-  private SessionException findFault() {
+  private RecordingException findFault() {
     var before = snapshot;
     for (int i = 0; i < entries.size(); i++) {
       try {
@@ -84,9 +84,9 @@ final class ReplayCheck {
     throw new IllegalStateException("the entries replay individually but not as a batch");
   }
 
-  private static void check(ClusterSnapshot snapshot, long line) throws SessionException {
+  private static void check(ClusterSnapshot snapshot, long line) throws RecordingException {
     if (snapshot.nodes().size() > MAX_NODES) {
-      throw SessionException.atLine(line, TEXTS.get("nodes.many"));
+      throw RecordingException.atLine(line, TEXTS.get("nodes.many"));
     }
     try {
       Verdict.of(snapshot);
@@ -95,8 +95,8 @@ final class ReplayCheck {
     }
   }
 
-  private static SessionException impossible(long line, RuntimeException e) {
-    return SessionException.atLine(
+  private static RecordingException impossible(long line, RuntimeException e) {
+    return RecordingException.atLine(
         line, TEXTS.get("impossible", String.valueOf(MalformedValueException.of(e).getMessage())));
   }
 }

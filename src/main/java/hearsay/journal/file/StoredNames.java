@@ -73,21 +73,21 @@ public final class StoredNames {
   // File structure
   static {
     members(
-        SessionHeader.class,
+        RecordingHeader.class,
         "hearsay version saved savedMillis rule topology nodes begin entries bookmarks "
             + "layout lines originMillis");
     members(Bookmark.class, "position name note");
-    members(Session.Position.class, "x y");
+    members(Recording.Position.class, "x y");
     members(RowOrder.class, "order pinned hidden");
-    members(SessionLine.Kind.class, "hearsay version");
-    members(SessionLine.End.class, "end");
+    members(RecordingLine.Kind.class, "hearsay version");
+    members(RecordingLine.End.class, "end");
     members(StateLine.class, "state since entries");
     members(StateLine.Entry.class, "actor increments decrements");
-    members(SessionTypes.Versioned.class, "version counter");
-    members(SessionTypes.Totals.class, "value version entries");
+    members(RecordingTypes.Versioned.class, "version counter");
+    members(RecordingTypes.Totals.class, "value version entries");
     members(PersistentCollections.Pair.class, "key value");
     members(JournalEntry.class, "position atNanos wallMillis event");
-    members(SessionLine.Base.class, "base");
+    members(RecordingLine.Base.class, "base");
   }
 
   // Events

@@ -1,4 +1,4 @@
-/// The recording file format. Start with [SessionFile]; [StoredNames] lists the JSON names. Input
+/// The recording file format. Start with [RecordingFile]; [StoredNames] lists the JSON names. Input
 /// is untrusted, so reading is bounded and validated.
 ///
 /// The fields of an event are the components of its record in `JournalEvent`. These values have a

@@ -1,6 +1,6 @@
 package hearsay.journal.importer;
 
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingJson;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// several lines or be an array element. After a syntax error, scanning resumes on the next line.
 final class JsonObjects {
   private static final ObjectReader LENIENT =
-      SessionJson.MAPPER
+      RecordingJson.MAPPER
           .reader()
           .without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .without(StreamReadFeature.STRICT_DUPLICATE_DETECTION)

@@ -6,8 +6,8 @@ import hearsay.journal.export.JsonLinesExport;
 import hearsay.journal.file.ExportReader;
 import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.MemoryBudget;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingJson;
 import java.math.BigInteger;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -96,15 +96,15 @@ final class JsonTrace {
     var objects =
         Stream.generate(new JsonObjects(lines)::next)
             .takeWhile(Objects::nonNull)
-            .map(it -> it.object() == null ? SessionJson.MAPPER.createObjectNode() : it.object());
+            .map(it -> it.object() == null ? RecordingJson.MAPPER.createObjectNode() : it.object());
     return new ExportReader(budget).read(objects.iterator()).orElse(null);
   }
 
-  static void read(List<String> lines, TraceCollector found) throws SessionException {
+  static void read(List<String> lines, TraceCollector found) throws RecordingException {
     new JsonTrace(found).read(new JsonObjects(lines));
   }
 
-  private void read(JsonObjects objects) throws SessionException {
+  private void read(JsonObjects objects) throws RecordingException {
     for (var item = objects.next(); item != null; item = objects.next()) {
       line = item.line();
       try {
@@ -130,7 +130,7 @@ final class JsonTrace {
     found.reportFallingTimes(0);
   }
 
-  private void add(ObjectNode object) throws BadLineException, SessionException {
+  private void add(ObjectNode object) throws BadLineException, RecordingException {
     var events = anyEvents(object);
     if (events.isEmpty()) {
       return;

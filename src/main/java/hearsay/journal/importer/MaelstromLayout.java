@@ -2,7 +2,7 @@ package hearsay.journal.importer;
 
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,8 +41,8 @@ final class MaelstromLayout {
   }
 
   /// Places the servers in a ring, and the clients in columns to the left and right of the ring.
-  Map<String, Session.Position> places() {
-    var places = new HashMap<String, Session.Position>();
+  Map<String, Recording.Position> places() {
+    var places = new HashMap<String, Recording.Position>();
     if (clients.isEmpty() || servers.size() > MAX_RING || clients.size() > 2 * MAX_RING) {
       return places;
     }
@@ -50,7 +50,7 @@ final class MaelstromLayout {
       double angle = Math.TAU * i / servers.size();
       places.put(
           servers.get(i),
-          new Session.Position(
+          new Recording.Position(
               CENTRE + RADIUS_X * Math.sin(angle), CENTRE - RADIUS_Y * Math.cos(angle)));
     }
     var clockwise = new ArrayList<>(clients);
@@ -61,7 +61,7 @@ final class MaelstromLayout {
       double y = (i % rows + CENTRE) / rows;
       places.put(
           clockwise.get(i),
-          i < rows ? new Session.Position(1 - MARGIN, y) : new Session.Position(MARGIN, 1 - y));
+          i < rows ? new Recording.Position(1 - MARGIN, y) : new Recording.Position(MARGIN, 1 - y));
     }
     return places;
   }

@@ -3,7 +3,7 @@ package hearsay.journal.importer;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
 import hearsay.journal.file.MalformedValueException;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.RecordingException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,7 +67,7 @@ final class MaelstromLog {
     return line.contains(" jepsen.") || line.contains(" maelstrom.");
   }
 
-  static void read(List<String> lines, TraceCollector found) throws SessionException {
+  static void read(List<String> lines, TraceCollector found) throws RecordingException {
     var log = new MaelstromLog(found);
     for (int i = 0; i < lines.size(); i++) {
       try {
@@ -169,9 +169,9 @@ final class MaelstromLog {
     }
   }
 
-  private void finish() throws SessionException {
+  private void finish() throws RecordingException {
     if (sentNanos.isEmpty() && received.isEmpty() && !found.hasProblems()) {
-      throw new SessionException(TEXTS.get("trace.maelstrom.no_messages"));
+      throw new RecordingException(TEXTS.get("trace.maelstrom.no_messages"));
     }
     if (sentNanos.isEmpty() || received.isEmpty()) {
       found.warn(TEXTS.get("trace.maelstrom.one_side"));

@@ -1,7 +1,7 @@
 package hearsay.journal.importer;
 
 import hearsay.journal.file.MalformedValueException;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.RecordingException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -88,7 +88,7 @@ final class MessageInference {
 
   /// Adds the events and inferred messages to `found`, with timestamps one second apart. File order
   /// is used if it respects causality; otherwise events are ordered by the sums of their clocks.
-  void addTo(TraceCollector found) throws SessionException {
+  void addTo(TraceCollector found) throws RecordingException {
     TraceCollector.checkSize(stamps.size(), hosts.size());
     var advances = new Advance[stamps.size()];
     for (var line : hosts.values()) {

@@ -1,8 +1,8 @@
 package hearsay.journal.importer;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingJson;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -52,11 +52,11 @@ final class ShivizTrace {
         : -1;
   }
 
-  static void read(List<String> lines, TraceCollector found) throws SessionException {
+  static void read(List<String> lines, TraceCollector found) throws RecordingException {
     new ShivizTrace(lines, found).read();
   }
 
-  private void read() throws SessionException {
+  private void read() throws RecordingException {
     int header = expressionIndex(lines);
     var expression = header < 0 ? "" : lines.set(header, "").strip();
     int second = Math.max(0, header) + 1;
@@ -65,7 +65,7 @@ final class ShivizTrace {
     try {
       entries = header < 0 ? detect() : parse(expression);
     } catch (BadLineException e) {
-      throw SessionException.atLine(header + 1L, String.valueOf(e.getMessage()));
+      throw RecordingException.atLine(header + 1L, String.valueOf(e.getMessage()));
     }
     TraceCollector.checkSize(entries.size(), 0);
     // People often omit the delimiter line, so that the first event is in its place.
@@ -179,7 +179,7 @@ final class ShivizTrace {
     return index < 0 ? -index - 2 : index;
   }
 
-  private void addFirstExecution(List<Entry> entries) throws SessionException {
+  private void addFirstExecution(List<Entry> entries) throws RecordingException {
     delimiters.add(lines.size());
     var ends = entries.stream().map(entry -> delimiters.higher(entry.first())).distinct().toList();
     if (ends.size() > 1) {
@@ -214,7 +214,7 @@ final class ShivizTrace {
   static Map<String, Long> clock(String text) {
     try {
       var clock = new LinkedHashMap<String, Long>();
-      for (var entry : SessionJson.MAPPER.readTree(text).properties()) {
+      for (var entry : RecordingJson.MAPPER.readTree(text).properties()) {
         if (!entry.getValue().canConvertToLong()) {
           return Map.of();
         }

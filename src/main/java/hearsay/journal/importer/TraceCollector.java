@@ -3,7 +3,7 @@ package hearsay.journal.importer;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.file.MalformedValueException;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.RecordingException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,24 +49,24 @@ final class TraceCollector {
   private final List<String> warnings = new ArrayList<>();
 
   /// Rejects a trace with too many events or nodes. `events` excludes inferred events.
-  static void checkSize(int events, int nodes) throws SessionException {
+  static void checkSize(int events, int nodes) throws RecordingException {
     if (events > MAX_EVENTS) {
-      throw new SessionException(TEXTS.get("trace.many_events", MAX_EVENTS));
+      throw new RecordingException(TEXTS.get("trace.many_events", MAX_EVENTS));
     }
     if (nodes > MAX_NODES) {
-      throw new SessionException(TEXTS.get("trace.many_nodes", MAX_NODES));
+      throw new RecordingException(TEXTS.get("trace.many_nodes", MAX_NODES));
     }
   }
 
   /// Adds an event. `atNanos` is null if the event has no timestamp.
-  void add(long line, @Nullable Long atNanos, TraceEvent event) throws SessionException {
+  void add(long line, @Nullable Long atNanos, TraceEvent event) throws RecordingException {
     nodes.add(event.node());
     if (!event.peer().isEmpty()) {
       nodes.add(event.peer());
     }
     checkSize(0, nodes.size());
     if (events.size() == MAX_EXPANDED) {
-      throw new SessionException(TEXTS.get("trace.many_messages", MAX_EXPANDED));
+      throw new RecordingException(TEXTS.get("trace.many_messages", MAX_EXPANDED));
     }
     lines.add(line);
     events.add(event);
@@ -196,10 +196,10 @@ final class TraceCollector {
   /// Returns the events, each with a timestamp. A missing timestamp is copied from the previous
   /// event. If the trace has no timestamps, events are one second apart.
   ///
-  /// @throws SessionException if there are no events
-  List<TraceEvent> events() throws SessionException {
+  /// @throws RecordingException if there are no events
+  List<TraceEvent> events() throws RecordingException {
     if (events.isEmpty()) {
-      throw new SessionException(
+      throw new RecordingException(
           TEXTS.get("trace.nothing", problems.isEmpty() ? "" : problems.getFirst()));
     }
     var first = times.stream().filter(time -> time != null).findFirst();

@@ -5,8 +5,8 @@ import hearsay.base.text.Texts;
 import hearsay.journal.RowOrder;
 import hearsay.journal.file.MalformedValueException;
 import hearsay.journal.file.MemoryBudget;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
-/// The import pipeline, which detects a trace's format and converts the trace to a [Session].
+/// The import pipeline, which detects a trace's format and converts the trace to a [Recording].
 final class TraceReader {
   private static final Texts TEXTS = Texts.of(TraceReader.class);
 
@@ -77,18 +77,18 @@ final class TraceReader {
     return most == shiviz ? Format.SHIVIZ : most == maelstrom ? Format.MAELSTROM : Format.JSON;
   }
 
-  /// Reads a trace. Lines that were skipped are listed in [Session#warnings].
+  /// Reads a trace. Lines that were skipped are listed in [Recording#warnings].
   ///
   /// @param savedMillis the epoch time at which the file was last modified
-  static Session read(Format format, InputStream text, long savedMillis, long maxMemoryBytes)
-      throws IOException, SessionException {
+  static Recording read(Format format, InputStream text, long savedMillis, long maxMemoryBytes)
+      throws IOException, RecordingException {
     var budget = new MemoryBudget(maxMemoryBytes);
     var found = new TraceCollector();
     try {
       var lines = lines(text, budget, found);
       var exported = format == Format.JSON ? JsonTrace.journal(lines, budget) : null;
       if (exported != null) {
-        return new Session(
+        return new Recording(
             exported, List.of(), Map.of(), RowOrder.DEFAULT, savedMillis, found.warnings());
       }
       switch (format) {
@@ -104,13 +104,13 @@ final class TraceReader {
       var journal = TraceJournal.of(events, order, budget);
       if (format == Format.MAELSTROM) {
         var layout = new MaelstromLayout(events);
-        return new Session(
+        return new Recording(
             journal, List.of(), layout.places(), layout.rows(), savedMillis, found.warnings());
       }
-      return new Session(
+      return new Recording(
           journal, List.of(), Map.of(), RowOrder.DEFAULT, savedMillis, found.warnings());
     } catch (MalformedValueException e) {
-      throw new SessionException(String.valueOf(e.getMessage()));
+      throw new RecordingException(String.valueOf(e.getMessage()));
     }
   }
 

@@ -1,2 +1,2 @@
-/// Import of JSON, ShiViz and Maelstrom traces from other programs. Start with [SessionLoader].
+/// Import of JSON, ShiViz and Maelstrom traces from other programs. Start with [RecordingLoader].
 package hearsay.journal.importer;

@@ -7,7 +7,7 @@ import static hearsay.story.BundledLecture.TIME;
 
 import hearsay.base.text.Texts;
 import hearsay.teach.course.CourseTopic.Scene;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ public final class Course {
               new Scene(REPLICAS, "A broken cable")),
           topic("lost-updates", "two-at-once", 10, new Scene(REPLICAS, "The highest version wins")),
           topic("merging", "merge-maximum", 20, new Scene(REPLICAS, "An entry for each server"))
-              .with(Topic.MERGE),
+              .with(PracticeTopic.MERGE),
           topic(
               "partitions", "partition-and-heal", 10, new Scene(REPLICAS, "The ocean cable fails")),
           topic(
@@ -68,32 +68,32 @@ public final class Course {
                   new Scene(TIME, "A cart with timestamps"),
                   new Scene(TIME, "Who could have known?"),
                   new Scene(TIME, "Counting events"))
-              .with(Topic.LAMPORT),
+              .with(PracticeTopic.LAMPORT),
           topic("vector", "vector-clocks", 20, new Scene(TIME, "A count for each person"))
-              .with(Topic.VECTOR),
+              .with(PracticeTopic.VECTOR),
           topic(
                   "conflicts",
                   "version-vectors",
                   20,
                   new Scene(TIME, "Perfect clocks"),
                   new Scene(REPLICAS, "A shopping cart"))
-              .with(Topic.VERSION_VECTORS),
+              .with(PracticeTopic.VERSION_VECTORS),
           topic("or-set", "or-set", 20, new Scene(REPLICAS, "A tag for each add"))
-              .with(Topic.OR_SET),
+              .with(PracticeTopic.OR_SET),
           topic(
                   "fifo",
                   "overtaken",
                   20,
                   new Scene(TIME, "A deposit and a withdrawal"),
                   new Scene(TIME, "Numbered messages"))
-              .with(Topic.FIFO),
+              .with(PracticeTopic.FIFO),
           topic(
                   "causal",
                   "two-senders",
                   25,
                   new Scene(TIME, "A joint account"),
                   new Scene(TIME, "Messages with vectors"))
-              .with(Topic.CAUSAL));
+              .with(PracticeTopic.CAUSAL));
 
   /// The lessons that belong to no topic.
   public static final List<Group> MORE =
@@ -167,7 +167,7 @@ public final class Course {
   }
 
   /// Returns the topic that teaches a kind of problem. Each kind has one.
-  public static CourseTopic ofProblems(Topic kind) {
+  public static CourseTopic ofProblems(PracticeTopic kind) {
     return TOPICS.stream()
         .filter(it -> it.problems().equals(Optional.of(kind)))
         .findFirst()

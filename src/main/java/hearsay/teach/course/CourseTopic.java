@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.story.BundledLecture;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Optional;
 /// @param minutes an estimate for all parts at the first try: the planned lengths of the scenes and
 ///   the lesson, and two problems of four minutes, rounded up to a multiple of five
 public record CourseTopic(
-    String id, List<Scene> scenes, String lesson, Optional<Topic> problems, int minutes) {
+    String id, List<Scene> scenes, String lesson, Optional<PracticeTopic> problems, int minutes) {
   private static final Texts TEXTS = Texts.of(CourseTopic.class);
 
   /// What a student does in a topic, in this order.
@@ -39,7 +39,7 @@ public record CourseTopic(
     scenes = List.copyOf(scenes);
   }
 
-  CourseTopic with(Topic kind) {
+  CourseTopic with(PracticeTopic kind) {
     return new CourseTopic(id, scenes, lesson, Optional.of(kind), minutes);
   }
 

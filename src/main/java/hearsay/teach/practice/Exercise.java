@@ -39,7 +39,7 @@ public final class Exercise {
   private final List<String> ruleKeys = new ArrayList<>();
   private final List<Pair> pairs;
   private final List<Box> boxes;
-  private final @Nullable Topic topic;
+  private final @Nullable PracticeTopic topic;
   private final Marker marker;
 
   private Exercise(EventLabels labels, ClusterSnapshot cluster, BoxReader run) {
@@ -49,7 +49,7 @@ public final class Exercise {
     topic = topic(labels, cluster).orElse(null);
     var rule = cluster.rule();
     var solver =
-        Topic.of(labels, rule)
+        PracticeTopic.of(labels, rule)
             .<Solver<?>>map(it -> it.solver(nodes, rule))
             .or(() -> StorySolvers.of(labels, rule, nodes))
             .orElse(null);
@@ -98,11 +98,12 @@ public final class Exercise {
   }
 
   /// Gossip forwards single entries of a counter, and the diagram does not show which.
-  private static Optional<Topic> topic(EventLabels labels, ClusterSnapshot cluster) {
-    return Topic.of(labels, cluster.rule()).filter(it -> cluster.isManual() || it != Topic.MERGE);
+  private static Optional<PracticeTopic> topic(EventLabels labels, ClusterSnapshot cluster) {
+    return PracticeTopic.of(labels, cluster.rule())
+        .filter(it -> cluster.isManual() || it != PracticeTopic.MERGE);
   }
 
-  public Optional<Topic> topic() {
+  public Optional<PracticeTopic> topic() {
     return Optional.ofNullable(topic);
   }
 

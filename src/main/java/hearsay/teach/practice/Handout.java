@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.event.Step;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.run.StoryRecorder;
 import hearsay.story.Story;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// @param name the problem's seed, or the name of the teacher's story
 /// @param story names its rule
 public record Handout(
-    @Nullable Problem problem, String name, Story story, Session session, Exercise exercise) {
+    @Nullable Problem problem, String name, Story story, Recording recording, Exercise exercise) {
   private static final Texts TEXTS = Texts.of(Handout.class);
 
   /// Blocks while the story is played.
@@ -44,8 +44,8 @@ public record Handout(
       @Nullable Problem problem, String name, Story story, EventLabels labels)
       throws IOException, StoryException {
     var rule = Objects.requireNonNull(story.rule());
-    var session = StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule));
-    var journal = session.journal();
+    var recording = StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule));
+    var journal = recording.journal();
     var exercise =
         Exercise.of(journal, journal.end(), labels)
             .orElseThrow(() -> new IOException(TEXTS.get("story.no_labels", name)));
@@ -54,7 +54,7 @@ public record Handout(
       throw new IOException(TEXTS.get("story.too_long", name, boxes, Exercise.MAX_BOXES));
     }
     checkSolvable(name, story, exercise);
-    return new Handout(problem, name, story, session, exercise);
+    return new Handout(problem, name, story, recording, exercise);
   }
 
   /// Refuses a story in which the printed rules do not lead to what the nodes have shown.

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /// @param answers what belongs in each event's box
 /// @param pairs the questions that follow the boxes
 public record Problem(
-    Topic topic,
+    PracticeTopic topic,
     Difficulty difficulty,
     String seed,
     List<String> steps,
@@ -45,26 +45,28 @@ public record Problem(
 
   /// Draws a problem. A seed is any text; spaces around it and the encoding of its accents make no
   /// difference.
-  public static Problem of(Topic topic, Difficulty difficulty, String seed) {
+  public static Problem of(PracticeTopic topic, Difficulty difficulty, String seed) {
     var plain = Normalizer.normalize(seed.strip(), Normalizer.Form.NFC);
     return of(topic, difficulty, plain, moves(topic, difficulty, plain));
   }
 
-  private static Problem of(Topic topic, Difficulty difficulty, String seed, Moves<?> moves) {
+  private static Problem of(
+      PracticeTopic topic, Difficulty difficulty, String seed, Moves<?> moves) {
     var answers = moves.answers();
     var events = moves.all().stream().map(Move::event).toList();
     return new Problem(
         topic, difficulty, seed, steps(events), answers, topic.pairs(events, answers));
   }
 
-  static Moves<?> moves(Topic topic, Difficulty difficulty, String seed) {
+  static Moves<?> moves(PracticeTopic topic, Difficulty difficulty, String seed) {
     var solver = topic.solver(Vectors.of(difficulty.nodes()), topic.rule());
     return Generator.draw(solver, difficulty, hash(id(topic, difficulty, seed)));
   }
 
   /// Returns different problems with the seeds `7`, `7-2`, `7-3` and so on. Unlike 7, 8 and 9,
   /// these share no problem with the series of another number.
-  public static Stream<Problem> series(Topic topic, Difficulty difficulty, String seed, int count) {
+  public static Stream<Problem> series(
+      PracticeTopic topic, Difficulty difficulty, String seed, int count) {
     var seen = new HashSet<List<String>>();
     return IntStream.iterate(1, n -> n + 1)
         .boxed()
@@ -80,7 +82,7 @@ public record Problem(
   /// Returns different problems with seeds that are short enough to read out. Unless they are easy,
   /// no common wrong rule solves them.
   public static Stream<Problem> random(
-      Topic topic, Difficulty difficulty, int count, RandomGenerator random) {
+      PracticeTopic topic, Difficulty difficulty, int count, RandomGenerator random) {
     Supplier<String> seeds = () -> Integer.toString(random.nextInt(100_000, 1_000_000));
     if (difficulty == Difficulty.EASY) {
       return series(topic, difficulty, seeds.get(), count);
@@ -109,7 +111,7 @@ public record Problem(
     return id(topic, difficulty, seed);
   }
 
-  private static String id(Topic topic, Difficulty difficulty, String seed) {
+  private static String id(PracticeTopic topic, Difficulty difficulty, String seed) {
     return topic.keyword() + " " + difficulty.keyword() + " " + seed;
   }
 

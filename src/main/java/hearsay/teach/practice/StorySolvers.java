@@ -22,7 +22,7 @@ final class StorySolvers {
 
   /// Returns empty if no rule can be stated for these labels.
   ///
-  /// @param labels versions or states, for which `rule` has no [Topic]
+  /// @param labels versions or states, for which `rule` has no [PracticeTopic]
   static Optional<Solver<?>> of(EventLabels labels, Rule rule, Vectors nodes) {
     boolean isVersion = labels == EventLabels.VERSION;
     var order = rule.deliveryOrder().orElse(null);

@@ -85,7 +85,7 @@ final class CardLayer {
             this::createCard,
             model.operations(),
             model.appearance(),
-            model.twin().differingProperty(),
+            model.comparison().differingProperty(),
             node -> {
               popover.open(node);
               refresh.run();

@@ -1,7 +1,7 @@
 package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.EventText;
@@ -227,7 +227,7 @@ public final class GraphView extends Region {
   }
 
   /// The usual position of each node in the card area, independent of zoom.
-  public Map<String, Session.Position> places() {
+  public Map<String, Recording.Position> places() {
     return places.of(now.snapshot().nodes().keySet());
   }
 

@@ -11,7 +11,7 @@ import hearsay.journal.spread.FrameHistory;
 import hearsay.ui.inspector.content.Action;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Section;
-import hearsay.ui.model.Twin;
+import hearsay.ui.model.ComparisonViewModel;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.history.Timeline;
@@ -60,7 +60,7 @@ public final class InspectorViewModel implements PulseListener {
   private final LinkCommands links;
   private final SelectionState selectionState;
   private final Timeline timeline;
-  private final Twin twin;
+  private final ComparisonViewModel comparison;
   private final StartTimeIndex startTimes = new StartTimeIndex();
   private final ReadOnlyObjectWrapper<Inspection> inspection =
       new ReadOnlyObjectWrapper<>(Inspection.NONE);
@@ -78,8 +78,8 @@ public final class InspectorViewModel implements PulseListener {
       LinkCommands links,
       SelectionState selectionState,
       Timeline timeline,
-      Twin twin) {
-    this.twin = twin;
+      ComparisonViewModel comparison) {
+    this.comparison = comparison;
     this.nodes = nodes;
     this.links = links;
     this.selectionState = selectionState;
@@ -160,7 +160,7 @@ public final class InspectorViewModel implements PulseListener {
         selection,
         light,
         compared,
-        twin.snapshot().map(ClusterSnapshot::position).orElse(-1L),
+        comparison.snapshot().map(ClusterSnapshot::position).orElse(-1L),
         journal,
         Language.current());
   }
@@ -251,9 +251,11 @@ public final class InspectorViewModel implements PulseListener {
   private Inspection withOverlays(Inspection base, InspectionContext context) {
     var light = selectionState.highlightProperty().get();
     var sections = new ArrayList<Section>();
-    twin.snapshot()
+    comparison
+        .snapshot()
         .map(beside ->
-            TwinSection.of(context.snapshot(), beside, twin.mainTitle(), twin.otherTitle()))
+            ComparisonSection.of(
+                context.snapshot(), beside, comparison.mainTitle(), comparison.otherTitle()))
         .ifPresent(sections::add);
     if (light instanceof SelectionState.Highlight.Trace(var rumour)) {
       sections.add(RumourSection.of(rumour, context));

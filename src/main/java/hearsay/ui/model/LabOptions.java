@@ -17,8 +17,8 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.LessonStamp;
 import hearsay.ui.model.format.Moment;
 import hearsay.ui.model.lesson.Lessons;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.rule.LoadedRule;
-import hearsay.ui.model.session.Sessions;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
@@ -87,12 +87,12 @@ public record LabOptions(
 
   /// What the window opens or runs.
   ///
-  /// @param session a recording to open instead of starting a cluster
+  /// @param recording a recording to open instead of starting a cluster
   /// @param engine a third-party engine; null for the built-in one
   /// @param ownRule a user's rule, which takes the place of the setup's. The window becomes its
   ///   owner.
   public record Source(
-      @Nullable FirstSession session,
+      @Nullable FirstRecording recording,
       @Nullable FirstLesson lesson,
       @Nullable ClusterFactory engine,
       @Nullable LoadedRule ownRule) {
@@ -104,8 +104,8 @@ public record LabOptions(
     return new LabOptions(setup, network, source, Look.SAVED, null, false);
   }
 
-  public static LabOptions of(Path session, Moment moment) {
-    var shown = new Source(new FirstSession(session, moment), null, null, null);
+  public static LabOptions of(Path recording, Moment moment) {
+    var shown = new Source(new FirstRecording(recording, moment), null, null, null);
     return of(Setup.SAVED, Network.LOCAL, shown);
   }
 
@@ -115,13 +115,13 @@ public record LabOptions(
   }
 
   public LabOptions withOwnRule(LoadedRule loaded) {
-    var own = new Source(source.session, source.lesson, source.engine, loaded);
+    var own = new Source(source.recording, source.lesson, source.engine, loaded);
     return new LabOptions(setup, network, own, look, level, isFresh);
   }
 
   private static final long DEFAULT_SEED = 1;
 
-  public record FirstSession(Path file, Moment moment) {}
+  public record FirstRecording(Path file, Moment moment) {}
 
   /// Appearance options that override the saved settings for this launch.
   public record Look(boolean isProjector, boolean areKeysShown, @Nullable WindowPreset preset) {
@@ -156,8 +156,8 @@ public record LabOptions(
   }
 
   /// Labels recordings for grading, applies `--seed`, and starts the first lesson if there is one.
-  public void beginLesson(Lessons lessons, Sessions sessions) {
-    sessions.stampWith(() ->
+  public void beginLesson(Lessons lessons, Recordings recordings) {
+    recordings.stampWith(() ->
         lessons.viewProperty().get() instanceof Lessons.View.Playing playing
             ? Optional.of(LessonStamp.of(playing.lesson(), lessons.handIn().seed()))
             : Optional.empty());
@@ -165,10 +165,10 @@ public record LabOptions(
       lessons.opener().assign(setup.seed, source.lesson == null ? "" : source.lesson.typedSeed());
     }
     if (source.lesson != null) {
-      sessions.labelWith(source.lesson.typedSeed());
-      lessons.handIn().whenForgotten(() -> sessions.labelWith(""));
+      recordings.labelWith(source.lesson.typedSeed());
+      lessons.handIn().whenForgotten(() -> recordings.labelWith(""));
       source.lesson.begin(lessons);
-      Optional.ofNullable(source.lesson.file()).ifPresent(sessions.activity()::useDirectoryOf);
+      Optional.ofNullable(source.lesson.file()).ifPresent(recordings.activity()::useDirectoryOf);
     }
   }
 

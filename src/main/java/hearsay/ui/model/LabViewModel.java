@@ -45,7 +45,7 @@ import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.narration.VerdictViewModel;
 import hearsay.ui.model.narration.claim.Audience;
-import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.clock.ShownDiagram;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
@@ -59,11 +59,11 @@ import hearsay.ui.model.pulse.PulseRate;
 import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.race.Races;
+import hearsay.ui.model.recording.Recordings;
+import hearsay.ui.model.recording.ShownRecording;
 import hearsay.ui.model.rule.RuleFiles;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.model.session.Sessions;
-import hearsay.ui.model.session.ShownSession;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.GraphViewport;
@@ -114,7 +114,7 @@ public final class LabViewModel implements AutoCloseable {
   private final WorkAlerts workAlerts;
   private final PaneChoice panes;
   private final InspectorOpener inspector;
-  private final Sessions sessions;
+  private final Recordings recordings;
   private final Captions captions = new Captions();
   private final Notices notices = new Notices();
   private final Announcer announcer = new Announcer();
@@ -130,7 +130,7 @@ public final class LabViewModel implements AutoCloseable {
   private final EngineChoice engine;
   private final DiscoveryControl discovery;
   private final Amnesia amnesia;
-  private final Twin twin;
+  private final ComparisonViewModel comparison;
   private final GossipViewModel gossip;
   private final Races races;
   private final StartChoice start;
@@ -219,12 +219,14 @@ public final class LabViewModel implements AutoCloseable {
     pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());
     var prompt = gate.confirmation();
     var tree = selection.treeShownProperty();
-    twin = new Twin(run, timeline, presentation, appearance, tree, positions, prompt);
+    comparison =
+        new ComparisonViewModel(run, timeline, presentation, appearance, tree, positions, prompt);
     var savedRule = settings.start().cluster().rule();
-    choice = new ClusterChoice(run, twin, gate, captions, notices, pace, savedRule);
+    choice = new ClusterChoice(run, comparison, gate, captions, notices, pace, savedRule);
     gossip =
-        new GossipViewModel(panes, twin, presentation, links, run.settings().host().scheduler());
-    races = new Races(run, twin, presentation, choice, operations, captions);
+        new GossipViewModel(
+            panes, comparison, presentation, links, run.settings().host().scheduler());
+    races = new Races(run, comparison, presentation, choice, operations, captions);
     delivery = new DeliveryMode(run, gate, captions);
     storyPlayer = new StoryPlayer(run, modes, presentation, timeline, choice, notices, captions);
     rules = new RuleFiles(run, modes, choice, storyPlayer, captions, notices);
@@ -232,20 +234,22 @@ public final class LabViewModel implements AutoCloseable {
     engine = new EngineChoice(run, otherSide, notices);
     discovery = new DiscoveryControl(gate, captions, notices);
     amnesia = new Amnesia(gate, captions);
-    var shown = new ShownSession(timeline, appearance, positions, selection.rowOrderProperty());
-    sessions = new Sessions(timeline, run, modes, prompt, twin, shown, captions, notices, activity);
+    var shown = new ShownRecording(timeline, appearance, positions, selection.rowOrderProperty());
+    recordings =
+        new Recordings(
+            timeline, run, modes, prompt, comparison, shown, captions, notices, activity);
     snapshot = new ReadOnlyObjectWrapper<>(timeline.journal().latest());
     partitions = new PartitionOffers(snapshot::get, run.settings().seed());
     captionActions = new CaptionActions(nodes, discovery, positions, timeline);
     notes = new TeacherNotes(settings.notes());
-    var whatIf = new LessonComparison(timeline, sessions, twin, run::submit);
+    var whatIf = new LessonComparison(timeline, recordings, comparison, run::submit);
     var presenting = appearance.presenting();
     var scenes = new TopicScenes(run, modes, presenting, work, this::frameNanos, run()::watch);
     picks = new Picks(run, presentation, presenting);
     var contents = new CourseContents(activity, work, notices);
     lessons = new Lessons(run, modes, choice, whatIf, captions, notices, contents, work);
     study = new Study(lessons, scenes, work, modes, prompt);
-    progressFiles = new ProgressFiles(work, lessons.handIn(), study, sessions, captions, notices);
+    progressFiles = new ProgressFiles(work, lessons.handIn(), study, recordings, captions, notices);
     workAlerts = new WorkAlerts(progressFiles, modes, notices);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
@@ -257,7 +261,7 @@ public final class LabViewModel implements AutoCloseable {
     pulses.addStill(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
     loaded = settings;
-    var compared = twin.shownProperty().map(LabViewModel::selection);
+    var compared = comparison.shownProperty().map(LabViewModel::selection);
     inspector = new InspectorOpener(panes, appearance, presentation, selection, compared);
     displayRun();
     updater = isBeside ? null : createUpdater();
@@ -456,8 +460,8 @@ public final class LabViewModel implements AutoCloseable {
     return inspector;
   }
 
-  public Sessions sessions() {
-    return sessions;
+  public Recordings recordings() {
+    return recordings;
   }
 
   public Captions captions() {
@@ -534,7 +538,7 @@ public final class LabViewModel implements AutoCloseable {
 
   public StoryFiles storyFiles() {
     return new StoryFiles(
-        run, storyPlayer, editor, sessions, gate.confirmation(), captions, notices);
+        run, storyPlayer, editor, recordings, gate.confirmation(), captions, notices);
   }
 
   public Lessons lessons() {
@@ -561,8 +565,8 @@ public final class LabViewModel implements AutoCloseable {
     return amnesia;
   }
 
-  public Twin twin() {
-    return twin;
+  public ComparisonViewModel comparison() {
+    return comparison;
   }
 
   public ModeSwitch modes() {
@@ -606,7 +610,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   public MomentLinks momentLinks() {
-    return new MomentLinks(timeline, selection, sessions, captions, notices);
+    return new MomentLinks(timeline, selection, recordings, captions, notices);
   }
 
   public RunCommands run() {
@@ -649,7 +653,7 @@ public final class LabViewModel implements AutoCloseable {
 
   /// Returns the delay until the next frame; 0 means the screen's next refresh.
   public int pauseMillis(long realNanos) {
-    return Math.min(rate.pauseMillis(realNanos), twin.pauseMillis(realNanos));
+    return Math.min(rate.pauseMillis(realNanos), comparison.pauseMillis(realNanos));
   }
 
   /// Whether a frame drawn now could differ from the previous one.
@@ -659,8 +663,8 @@ public final class LabViewModel implements AutoCloseable {
         || work.hasJob()
         || rules.hasNews()
         || gossip.isWaiting()
-        || twin.shownProperty().get() != null
-        || !sessions.progressProperty().get().isEmpty()
+        || comparison.shownProperty().get() != null
+        || !recordings.progressProperty().get().isEmpty()
         || rate.isDue(realNanos, reader.unread(timeline.liveRun().journal(), PulseRate.MAX_UNREAD));
   }
 
@@ -715,7 +719,7 @@ public final class LabViewModel implements AutoCloseable {
     var paced = arrivals.onFrame(showing, areArrivalsAnimated(), realNanos);
     updateShownParts(paced);
     pulses.dispatch(paced);
-    twin.onFrame(showing, realNanos);
+    comparison.onFrame(showing, realNanos);
     if (updater != null) {
       races.onFrame(showing.snapshot());
     }
@@ -732,7 +736,7 @@ public final class LabViewModel implements AutoCloseable {
         || shown.position() != timeline.journal().end()
         || !timeline.isLive()
         || isBusy()
-        || twin.shownProperty().get() != null) {
+        || comparison.shownProperty().get() != null) {
       pulse(realNanos);
     } else {
       frameNanos = realNanos;
@@ -762,7 +766,7 @@ public final class LabViewModel implements AutoCloseable {
   }
 
   private void collectBackgroundWork() {
-    sessions.onFrame();
+    recordings.onFrame();
     if (otherSide == null) {
       run.poll();
     }
@@ -841,7 +845,7 @@ public final class LabViewModel implements AutoCloseable {
     verdict.onFrame(result.map(narrated::replacedBy).orElse(narrated), showing, timeline.times());
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;
-    isMerging = narrated.lineTopic() == Topic.MERGE_AFTER_HEAL && narrated.showsMerge();
+    isMerging = narrated.lineTopic() == ClaimKind.MERGE_AFTER_HEAL && narrated.showsMerge();
     if (isMerging && !wasMerging) {
       captions.withdrawOutdated();
     }
@@ -917,7 +921,8 @@ public final class LabViewModel implements AutoCloseable {
     timeline.clusterChanged();
     choice.clusterChanged(isContinued);
     selection.clusterChanged(isContinued);
-    twin.clusterChanged(new RunDisplay(this, run), operations, succession == Succession.FRESH);
+    comparison.clusterChanged(
+        new RunDisplay(this, run), operations, succession == Succession.FRESH);
     rules.clusterChanged();
     externalReports.clusterChanged();
     if (!isContinued) {
@@ -943,6 +948,6 @@ public final class LabViewModel implements AutoCloseable {
     lessons.votes().stop();
     rules.close();
     run.close();
-    sessions.abandonWork();
+    recordings.abandonWork();
   }
 }

@@ -14,9 +14,9 @@ import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.selection.SelectionState;
-import hearsay.ui.model.session.Sessions;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -24,7 +24,7 @@ import java.util.Optional;
 public record MomentLinks(
     Timeline timeline,
     SelectionState selectionState,
-    Sessions sessions,
+    Recordings recordings,
     Captions captions,
     Notices notices) {
   private static final Texts TEXTS = Texts.of(MomentLinks.class);
@@ -55,7 +55,7 @@ public record MomentLinks(
 
   /// The recording file that contains the displayed journal position, if one has been saved.
   public Optional<Path> file() {
-    return sessions.fileOf(timeline.positionProperty().get());
+    return recordings.fileOf(timeline.positionProperty().get());
   }
 
   /// Returns a command line that opens `file` at `moment`, and shows a "copied" caption. The caller

@@ -54,7 +54,7 @@ final class PracticePlayback {
   }
 
   private void showRun(Handout handout) {
-    var run = Run.ofProblem(handout.session(), handout::title);
+    var run = Run.ofProblem(handout.recording(), handout::title);
     var wrong = wrongBoxes(handout.exercise());
     int taken = wrong.isEmpty() ? 0 : run.stepsBefore(wrong.getLast().position() + 1);
     var steps = run.steps();

@@ -75,7 +75,7 @@ final class PresentationUpdater {
     if (now.hides(Concealed.SETUP)) {
       level.limitTo(List.of(DetailLevel.LECTURE), false);
     } else if (!(modes.get() instanceof WindowMode.Viewing)) {
-      // A recording keeps the limit that ShownSession set when it was opened.
+      // A recording keeps the limit that ShownRecording set when it was opened.
       level.limitTo(List.of(), false);
     }
   }

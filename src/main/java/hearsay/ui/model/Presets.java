@@ -14,7 +14,7 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.ModeSwitch;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.PaneChoice;
@@ -112,7 +112,7 @@ public final class Presets {
 
   /// Saves the window's setup as a preset. The current lesson is included only if it is built in.
   public void save(Path wanted) {
-    var file = Sessions.withExtension(wanted, WindowPreset.EXTENSION);
+    var file = Recordings.withExtension(wanted, WindowPreset.EXTENSION);
     var now = current.start(LabSettings.DEFAULT.start().size());
     var layout = panes.toSettings();
     var hidden = appearance.hiddenProperty().get();

@@ -73,7 +73,7 @@ public record RunCommands(LabViewModel lab) {
             lab.steps().giveSceneAlone();
           }
         };
-    lab.sessions()
+    lab.recordings()
         .open(
             Path.of(bundled.fileName()),
             _ -> {
@@ -90,7 +90,7 @@ public record RunCommands(LabViewModel lab) {
           lab.resetView();
           lab.appearance().projectorProperty().set(false);
         };
-    lab.sessions()
+    lab.recordings()
         .open(
             Path.of(topic.scenes().get(scene).lecture().fileName()),
             _ -> {
@@ -121,6 +121,6 @@ public record RunCommands(LabViewModel lab) {
   }
 
   private boolean mayQuitNow(Runnable quit, Runnable tryAgain) {
-    return !lab.sessions().deferQuit(tryAgain) && lab.modes().mayQuit(quit);
+    return !lab.recordings().deferQuit(tryAgain) && lab.modes().mayQuit(quit);
   }
 }

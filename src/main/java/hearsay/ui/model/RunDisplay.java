@@ -69,7 +69,7 @@ record RunDisplay(LabViewModel lab, RunController run) implements RunListener, H
 
   @Override
   public void comparisonEnded() {
-    lab.twin().onClusterEnded();
+    lab.comparison().onClusterEnded();
   }
 
   @Override

@@ -14,7 +14,7 @@ record WindowFeatures(LabViewModel lab) implements ModeSwitch.Features {
   public List<UnsavedWork> unsaved() {
     return Stream.of(
             lab.storyFiles().unsaved(),
-            lab.sessions().unsavedBookmarks(),
+            lab.recordings().unsavedBookmarks(),
             lab.workAlerts().unsaved())
         .flatMap(List::stream)
         .toList();

@@ -5,8 +5,8 @@ import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Marking;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.MenuItems;
@@ -261,7 +261,9 @@ public final class PracticePane extends BorderPane {
     topics.setText(story == null ? topic.title() : story);
     topics
         .getItems()
-        .setAll(MenuItems.choices(List.of(Topic.values()), topic, Topic::title, practice::open));
+        .setAll(
+            MenuItems.choices(
+                List.of(PracticeTopic.values()), topic, PracticeTopic::title, practice::open));
     Visibility.set(difficulties, story == null);
     difficulties.setText(difficulty.title());
     difficulties

@@ -77,7 +77,7 @@ public final class LabController {
         new HistoryBanner(
             viewModel.timeline(),
             viewModel.pulses(),
-            viewModel.sessions(),
+            viewModel.recordings(),
             body.widthProperty(),
             viewModel.appearance().projectorProperty().or(viewModel.presentation().pressShown()));
     var isLive = viewModel.timeline().liveProperty();
@@ -109,7 +109,7 @@ public final class LabController {
     var strip = strip(banner, pausedSign(isPaused));
     var framed =
         new StackPane(
-            new TwinFrame(middle, strip, viewModel, files, menus),
+            new ComparisonFrame(middle, strip, viewModel, files, menus),
             frame("sign-frame", isPaused),
             frame("past-frame", isLive.or(viewModel.presentation().pressShown()).not()),
             dropped);
@@ -183,7 +183,7 @@ public final class LabController {
         .subscribe(status -> {
           if (status != null && body.getTop() == null) {
             var strip =
-                new StackPane(RuleStrip.create(rules, viewModel.sessions().recordingProperty()));
+                new StackPane(RuleStrip.create(rules, viewModel.recordings().recordingProperty()));
             // Its verdict would answer a story's question. It keeps its room, so no card moves.
             strip
                 .visibleProperty()

@@ -88,7 +88,7 @@ public final class LabWindow {
     panels = new Overlays(viewModel.appearance());
     files =
         new FileMenu(
-            viewModel.sessions(),
+            viewModel.recordings(),
             viewModel.storyFiles(),
             viewModel.lessons(),
             viewModel.progressFiles(),
@@ -101,7 +101,7 @@ public final class LabWindow {
     var pen = new TeacherPen();
     var scale =
         new ScaleWindow(
-            viewModel.pulses(), viewModel.appearance(), viewModel.sessions(), files, stage);
+            viewModel.pulses(), viewModel.appearance(), viewModel.recordings(), files, stage);
     var menus = new ClusterMenus(viewModel, stage, scale, files);
     var projection = new Projection(viewModel, stage, desktop, this::notesView);
     var mainMenu = new MainMenu(menus, files, panels, pen, projection);
@@ -139,7 +139,7 @@ public final class LabWindow {
         () -> title(viewModel, bug.get()),
         viewModel.setupProperty(),
         bug,
-        viewModel.sessions().recordingProperty(),
+        viewModel.recordings().recordingProperty(),
         viewModel.steps().scenesProperty());
     stage.getIcons().setAll(AppIcon.sizes());
     // Esc closes panels and clears selections before it ends presenting.
@@ -227,7 +227,7 @@ public final class LabWindow {
   private static String title(LabViewModel viewModel, InjectedBug bug) {
     var name =
         Stream.of(
-                viewModel.sessions().recordingProperty().get(),
+                viewModel.recordings().recordingProperty().get(),
                 viewModel.steps().scenesProperty().get().lectureTitle(),
                 viewModel.choice().fileName())
             .filter(it -> !it.isEmpty())
@@ -256,7 +256,7 @@ public final class LabWindow {
                 () ->
                     new PartitionController(
                         viewModel.links(),
-                        viewModel.twin(),
+                        viewModel.comparison(),
                         viewModel.partitions(),
                         viewModel.engine().offers(Capability.FAULTS),
                         panels),
@@ -281,7 +281,8 @@ public final class LabWindow {
         () -> new VerdictController(viewModel),
         ProgressController.class,
         () ->
-            new ProgressController(viewModel.sessions(), viewModel.gate(), viewModel.appearance()),
+            new ProgressController(
+                viewModel.recordings(), viewModel.gate(), viewModel.appearance()),
         WhyController.class,
         () ->
             new WhyController(

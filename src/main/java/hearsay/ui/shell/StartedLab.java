@@ -4,14 +4,14 @@ import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.process.EngineHome;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 
 /// The result of the startup work that does not need the JavaFX toolkit.
@@ -40,10 +40,10 @@ record StartedLab(
     }
     viewModel.appearance().setKeys(saved.looks().keys());
     viewModel
-        .twin()
+        .comparison()
         .setOtherEngines(
             EngineHome.installed().stream()
-                .map(home -> new TwinVariant.OtherEngine(home.capabilities().name(), home))
+                .map(home -> new ComparisonVariant.OtherEngine(home.capabilities().name(), home))
                 .toList());
     if (options.level() != null) {
       viewModel.appearance().levelProperty().set(options.level());
@@ -55,8 +55,8 @@ record StartedLab(
     } else {
       viewModel.work().openAndRead(file.openWork());
     }
-    if (options.source().engine() == null && options.source().session() == null) {
-      options.beginLesson(viewModel.lessons(), viewModel.sessions());
+    if (options.source().engine() == null && options.source().recording() == null) {
+      options.beginLesson(viewModel.lessons(), viewModel.recordings());
     }
     return new StartedLab(viewModel, file, new SettingsFile.Loaded(shown, loaded.error()), initial);
   }
@@ -65,13 +65,13 @@ record StartedLab(
   /// model starts a live cluster and shows a notice.
   static LabViewModel viewModel(LabOptions options, LabSettings settings) throws IOException {
     var usual = options.cluster(settings.start());
-    var session = options.source().session();
+    var recording = options.source().recording();
     if (options.source().engine() != null) {
       var starting = new LabViewModel(usual, settings);
       starting.engine().begin(options.source().engine(), usual);
       return starting;
     }
-    if (session == null) {
+    if (recording == null) {
       var started = new LabViewModel(Cluster.start(usual), settings);
       if (options.source().ownRule() != null) {
         started.rules().adopt(options.source().ownRule());
@@ -79,15 +79,15 @@ record StartedLab(
       return started;
     }
     try {
-      var recorded = SessionLoader.read(session.file(), progress -> {});
+      var recorded = RecordingLoader.read(recording.file(), progress -> {});
       var shown = new LabViewModel(usual, settings);
-      shown.sessions().show(recorded, session.file());
-      shown.momentLinks().show(session.moment());
+      shown.recordings().show(recorded, recording.file());
+      shown.momentLinks().show(recording.moment());
       return shown;
-    } catch (SessionException e) {
+    } catch (RecordingException e) {
       var instead = new LabViewModel(Cluster.start(usual), settings);
       var trouble =
-          TEXTS.get("session.failed", session.file().toString(), String.valueOf(e.getMessage()));
+          TEXTS.get("session.failed", recording.file().toString(), String.valueOf(e.getMessage()));
       instead.notices().add(Notice.warning(trouble, TEXTS.get("session.instead")));
       return instead;
     }

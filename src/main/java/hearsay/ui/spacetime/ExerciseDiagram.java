@@ -86,6 +86,6 @@ public final class ExerciseDiagram extends ScrollPane {
   /// Lays out a problem. A side of 0 becomes as long as the problem needs.
   static DiagramFrame frame(Handout handout, double width, double height) {
     return OffscreenDiagramView.whole(
-        handout.session(), Labelling.of(handout.exercise().labels(), true), width, height);
+        handout.recording(), Labelling.of(handout.exercise().labels(), true), width, height);
   }
 }

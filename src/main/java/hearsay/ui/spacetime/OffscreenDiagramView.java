@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
@@ -126,12 +126,13 @@ public final class OffscreenDiagramView {
   }
 
   /// Lays out a whole run without its bookmarks. A side of 0 becomes as long as the run needs.
-  public static DiagramFrame whole(Session session, Labelling labels, double width, double height) {
-    var journal = session.journal();
+  public static DiagramFrame whole(
+      Recording recording, Labelling labels, double width, double height) {
+    var journal = recording.journal();
     var look = DisplayOptions.DEFAULT.withLabels(labels);
     return new OffscreenDiagramView(
             journal,
-            session.rows(),
+            recording.rows(),
             List.of(),
             journal.begin(),
             journal.end(),

@@ -6,7 +6,7 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.pulse.ShownMoment;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import javafx.beans.value.ObservableBooleanValue;
 import javafx.beans.value.ObservableDoubleValue;
 import javafx.scene.control.Button;
@@ -23,7 +23,7 @@ public final class HistoryBanner extends HBox {
 
   private static final String BEFORE_DATE = " · ";
 
-  private final Sessions sessions;
+  private final Recordings recordings;
   private final Timeline timeline;
   private final ObservableDoubleValue room;
   private final ObservableBooleanValue isForClass;
@@ -36,12 +36,12 @@ public final class HistoryBanner extends HBox {
   public HistoryBanner(
       Timeline timeline,
       PulseListeners pulses,
-      Sessions sessions,
+      Recordings recordings,
       ObservableDoubleValue room,
       ObservableBooleanValue isForClass) {
     this.isForClass = isForClass;
     this.room = room;
-    this.sessions = sessions;
+    this.recordings = recordings;
     this.timeline = timeline;
     setId("pastBanner");
     getStyleClass().add("past-banner");
@@ -104,14 +104,14 @@ public final class HistoryBanner extends HBox {
 
   private String text(ShownMoment showing) {
     if (timeline.isRecording()) {
-      return TEXTS.get("past.recording", sessions.recordingProperty().get());
+      return TEXTS.get("past.recording", recordings.recordingProperty().get());
     }
     return TEXTS.get("past.at", timeline.timeText(showing.wallNanos() / 1_000_000));
   }
 
   private void leave() {
     if (timeline.isRecording()) {
-      sessions.close();
+      recordings.close();
     } else {
       timeline.backToLive();
     }

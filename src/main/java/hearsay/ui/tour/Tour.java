@@ -6,7 +6,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.DiscoveryChoice;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.PaceScale;
@@ -114,7 +114,7 @@ public final class Tour {
     if (rules.size() == Rule.COUNTERS.size()) {
       new DurabilityChapter(driver).play();
       new HistoryChapter(driver).play();
-      new TwinChapter(driver, viewModel).play();
+      new ComparisonChapter(driver, viewModel).play();
       new AnimationChapter(driver).play();
       new ScaleChapter(driver).play();
     }
@@ -122,8 +122,8 @@ public final class Tour {
 
   private void record(LabViewModel viewModel) throws IOException {
     if (recordingFile != null) {
-      var session = FxThread.get(() -> viewModel.sessions().current());
-      SessionFile.write(recordingFile, session, progress -> {});
+      var recording = FxThread.get(() -> viewModel.recordings().current());
+      RecordingFile.write(recordingFile, recording, progress -> {});
     }
   }
 

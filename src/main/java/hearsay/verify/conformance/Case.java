@@ -6,7 +6,7 @@ import java.io.IOException;
 ///
 /// @param id the stable identifier, which [CaseTitles] maps to a title
 /// @param rule the protocol requirement being tested
-record Case(Topic topic, String id, Requirement rule, Check check) {
+record Case(CaseTopic topic, String id, Requirement rule, Check check) {
   @FunctionalInterface
   interface Check {
     /// Runs the case against the node under test.

@@ -9,7 +9,7 @@ import java.util.List;
 /// @param transcript the first entries of the transcript
 /// @param millis the duration of the case
 public record CaseResult(
-    Topic topic,
+    CaseTopic topic,
     String id,
     String rule,
     Outcome outcome,

@@ -57,7 +57,9 @@ public record ConformanceReport(
   }
 
   private String missingTopics(Mark mark) {
-    return mark.missingTopics(results).stream().map(Topic::title).collect(Collectors.joining(", "));
+    return mark.missingTopics(results).stream()
+        .map(CaseTopic::title)
+        .collect(Collectors.joining(", "));
   }
 
   private static String title(Mark mark) {
@@ -150,11 +152,11 @@ public record ConformanceReport(
     return root;
   }
 
-  private Map<Topic, List<CaseResult>> byTopic() {
+  private Map<CaseTopic, List<CaseResult>> byTopic() {
     return results.stream()
         .collect(
             Collectors.groupingBy(
-                CaseResult::topic, () -> new EnumMap<>(Topic.class), Collectors.toList()));
+                CaseResult::topic, () -> new EnumMap<>(CaseTopic.class), Collectors.toList()));
   }
 
   private static long count(List<CaseResult> some, Outcome outcome) {

@@ -141,10 +141,10 @@ public final class ConformanceSuite {
   }
 
   /// Returns whether the topic's cases are certain to fail against a node that never replies.
-  private boolean needsAnswer(Topic topic) {
-    return topic != Topic.DISCOVERY
-        && topic != Topic.OPTIONAL
-        && (topic != Topic.RESTART || target.restart() != null);
+  private boolean needsAnswer(CaseTopic topic) {
+    return topic != CaseTopic.DISCOVERY
+        && topic != CaseTopic.OPTIONAL
+        && (topic != CaseTopic.RESTART || target.restart() != null);
   }
 
   private static CaseResult result(Future<CaseResult> judged) throws InterruptedException {

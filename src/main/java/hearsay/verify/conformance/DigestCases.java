@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.DIGESTS;
+import static hearsay.verify.conformance.CaseTopic.DIGESTS;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StateHash;

@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.DISCOVERY;
+import static hearsay.verify.conformance.CaseTopic.DISCOVERY;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;

@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.FRAMING;
+import static hearsay.verify.conformance.CaseTopic.FRAMING;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.VersionedCounter;

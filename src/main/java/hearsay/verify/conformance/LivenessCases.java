@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.LIVENESS;
+import static hearsay.verify.conformance.CaseTopic.LIVENESS;
 
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.Codec;

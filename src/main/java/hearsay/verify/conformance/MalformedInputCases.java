@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.HOSTILE;
+import static hearsay.verify.conformance.CaseTopic.HOSTILE;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;

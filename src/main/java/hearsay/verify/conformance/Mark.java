@@ -28,18 +28,19 @@ enum Mark {
   }
 
   /// Returns the topics that this mark adds to the one below it.
-  List<Topic> topics() {
+  List<CaseTopic> topics() {
     return switch (this) {
       case NONE -> List.of();
-      case PASS -> List.of(Topic.FRAMING, Topic.PACKING, Topic.TRICKLING, Topic.COUNTING);
-      case GOOD -> List.of(Topic.DIGESTS, Topic.PAGING);
-      case VERY_GOOD -> List.of(Topic.LIVENESS, Topic.DISCOVERY, Topic.RESTART);
-      case EXCELLENT -> List.of(Topic.HOSTILE);
+      case PASS ->
+          List.of(CaseTopic.FRAMING, CaseTopic.PACKING, CaseTopic.TRICKLING, CaseTopic.COUNTING);
+      case GOOD -> List.of(CaseTopic.DIGESTS, CaseTopic.PAGING);
+      case VERY_GOOD -> List.of(CaseTopic.LIVENESS, CaseTopic.DISCOVERY, CaseTopic.RESTART);
+      case EXCELLENT -> List.of(CaseTopic.HOSTILE);
     };
   }
 
   /// Returns those of this mark's own topics in which a case failed or was skipped.
-  List<Topic> missingTopics(List<CaseResult> results) {
+  List<CaseTopic> missingTopics(List<CaseResult> results) {
     return results.stream()
         .filter(result -> result.outcome() != Outcome.PASSED)
         .map(CaseResult::topic)

@@ -1,8 +1,8 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.FRAMING;
-import static hearsay.verify.conformance.Topic.OPTIONAL;
-import static hearsay.verify.conformance.Topic.PACKING;
+import static hearsay.verify.conformance.CaseTopic.FRAMING;
+import static hearsay.verify.conformance.CaseTopic.OPTIONAL;
+import static hearsay.verify.conformance.CaseTopic.PACKING;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Codec;

@@ -1,6 +1,6 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.COUNTING;
+import static hearsay.verify.conformance.CaseTopic.COUNTING;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;

@@ -1,7 +1,7 @@
 package hearsay.verify.conformance;
 
-import static hearsay.verify.conformance.Topic.PACKING;
-import static hearsay.verify.conformance.Topic.TRICKLING;
+import static hearsay.verify.conformance.CaseTopic.PACKING;
+import static hearsay.verify.conformance.CaseTopic.TRICKLING;
 
 import java.io.IOException;
 import java.util.Arrays;

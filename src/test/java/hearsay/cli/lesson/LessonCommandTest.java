@@ -13,8 +13,8 @@ import hearsay.cluster.process.TinyEngine;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.course.Course;
 import hearsay.teach.lesson.file.LessonLibrary;
 import java.io.IOException;
@@ -163,8 +163,8 @@ class LessonCommandTest {
     var file = directory.resolve("done.yaml").toString();
     try (var cluster = Cluster.start(new ClusterSettings(2, Rule.PN, Topology.MESH, 0, 1))) {
       cluster.operate("n1", 2).join();
-      SessionFile.write(
-          session, new Session(cluster.journal(), List.of(), Map.of(), 0), progress -> {});
+      RecordingFile.write(
+          session, new Recording(cluster.journal(), List.of(), Map.of(), 0), progress -> {});
     }
 
     assertThat(run("lesson", "record", session.toString(), file)).as(err.toString()).isZero();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cli.RootCommand;
 import hearsay.engine.net.http.Json;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.story.GossipNotation;
 import hearsay.verify.simulation.scale.GossipSimulation;
 import java.io.IOException;
@@ -139,7 +139,7 @@ class PlayStoryTest {
     assertThat(run("rule", "play", file("n1+1>m1; crash n1; m1>n2"), "--save", "" + saved))
         .isZero();
 
-    assertThat(SessionFile.read(saved, _ -> {}).bookmarks())
+    assertThat(RecordingFile.read(saved, _ -> {}).bookmarks())
         .extracting(it -> it.name())
         .containsExactly("n1+1>m1", "crash n1", "m1>n2");
   }

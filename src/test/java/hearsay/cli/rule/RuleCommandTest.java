@@ -7,7 +7,7 @@ import hearsay.base.text.Approvals;
 import hearsay.cli.RootCommand;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.Bookmark;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ class RuleCommandTest {
     assertThat(json().path("verdict").asString()).isEqualTo("broken");
     assertThat(json().path("witness")).isEqualTo(json().path("story"));
     assertThat(json().path("stories").asInt()).isPositive();
-    assertThat(SessionFile.read(file, _ -> {}).bookmarks())
+    assertThat(RecordingFile.read(file, _ -> {}).bookmarks())
         .extracting(Bookmark::name)
         .containsExactly("n1+milk", "n2+eggs", "n1>n2");
   }

@@ -10,7 +10,7 @@ import hearsay.cli.RootCommand;
 import hearsay.engine.net.http.Json;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.verify.rule.check.PythonRules;
 import hearsay.verify.rule.program.RuleExamples;
 import java.io.File;
@@ -179,7 +179,7 @@ class RuleFileCommandTest {
     assertThat(fault.path("kind").asString()).isEqualTo("exception");
     assertThat(fault.path("line").asInt()).isEqualTo(8);
     assertThat(fault.path("call").asString()).isEqualTo("merge(a, b)");
-    var session = SessionFile.read(saved, _ -> {});
+    var session = RecordingFile.read(saved, _ -> {});
     assertThat(session.bookmarks())
         .extracting(Bookmark::name)
         .containsExactly("n1+1", "n2+1", "n1>n2");

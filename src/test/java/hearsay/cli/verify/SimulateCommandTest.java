@@ -9,9 +9,9 @@ import hearsay.cli.ExpectedText;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.Version;
 import hearsay.engine.net.http.Json;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.verdict.Verdict;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -205,7 +205,7 @@ class SimulateCommandTest {
 
   @Test
   @Tag("long")
-  void aBrokenLawNamesItsSeedShrinksAndBecomesASession() throws IOException, SessionException {
+  void aBrokenLawNamesItsSeedShrinksAndBecomesASession() throws IOException, RecordingException {
     var file = directory.resolve("broken.hearsay");
 
     int code = run("--schedules 50 --bug sums --save " + file);
@@ -216,7 +216,7 @@ class SimulateCommandTest {
             "hearsay simulate: ([0-9]+)@\\S+ violates an invariant: .*\\R"
                 + "To reproduce: hearsay simulate --seed \\1 --bug sums --open");
     assertThat(out.toString()).contains("Smallest counterexample found:");
-    var session = SessionFile.read(file, part -> {});
+    var session = RecordingFile.read(file, part -> {});
     assertThat(session.bookmarks().getFirst().name()).startsWith("Invariant violated: ");
     assertThat(session.bookmarks().getLast().position())
         .as("where it opens")
@@ -286,16 +286,16 @@ class SimulateCommandTest {
     assertThat(out.toString()).isEmpty();
   }
 
-  private Session saved(String arguments) throws IOException, SessionException {
+  private Recording saved(String arguments) throws IOException, RecordingException {
     var file = directory.resolve("run.hearsay");
     run(arguments + " --save " + file);
-    return SessionFile.read(file, part -> {});
+    return RecordingFile.read(file, part -> {});
   }
 
   @Test
   @Tag("long")
   void aLawThatBreaksOnlyAfterLongWaitingIsMarkedWithinTheRecording()
-      throws IOException, SessionException {
+      throws IOException, RecordingException {
     var session = saved("--seed 25 --bug silence");
 
     assertThat(session.bookmarks())

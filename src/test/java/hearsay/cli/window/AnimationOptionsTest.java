@@ -6,8 +6,8 @@ import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -24,7 +24,7 @@ class AnimationOptionsTest {
   void onlyAnimationsWarnThatAtDoesNotApply(@TempDir Path directory) throws IOException {
     var file = directory.resolve("run.hearsay");
     var journal = Story.of(Rule.PN, "n1").spread(1);
-    SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), _ -> {});
+    RecordingFile.write(file, new Recording(journal, List.of(), Map.of(), 0), _ -> {});
 
     for (var format : List.of("gif", "apng", "png")) {
       var err = new StringWriter();

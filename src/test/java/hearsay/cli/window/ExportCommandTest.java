@@ -15,8 +15,8 @@ import hearsay.cli.support.CommandTexts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -45,7 +45,7 @@ class ExportCommandTest {
     var journal = new Journal(() -> clock.getAndAdd(1_000_000));
     RandomStory.of(Rule.PN, 1, 300).entries().forEach(entry -> journal.append(entry.event()));
     session = directory.resolve("lesson.hearsay");
-    SessionFile.write(session, new Session(journal, List.of(), Map.of(), 0), part -> {});
+    RecordingFile.write(session, new Recording(journal, List.of(), Map.of(), 0), part -> {});
   }
 
   private int run(String... args) {

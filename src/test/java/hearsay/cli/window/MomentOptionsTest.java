@@ -10,9 +10,9 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.format.Moment;
 import hearsay.ui.model.format.PointInTime;
@@ -57,7 +57,7 @@ class MomentOptionsTest {
     file = directory.resolve("Ada's 1st lesson.hearsay");
     var journal = new Journal(System::nanoTime);
     RandomStory.of(Rule.PN, 1, 300).entries().forEach(entry -> journal.append(entry.event()));
-    SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), part -> {});
+    RecordingFile.write(file, new Recording(journal, List.of(), Map.of(), 0), part -> {});
   }
 
   @ParameterizedTest
@@ -72,7 +72,7 @@ class MomentOptionsTest {
       })
   @Tag("long")
   void aCopiedLinkOpensWhatWasShown(String at, String selection, String note)
-      throws IOException, SessionException {
+      throws IOException, RecordingException {
     try (var shown = open(new Moment(PointInTime.parse(at), selection, note))) {
       var copied = shown.momentLinks().copy(file, shown.momentLinks().current());
       assertThat(shown.selection().selectionProperty().get().equals(Selection.NONE))
@@ -97,7 +97,7 @@ class MomentOptionsTest {
   @Test
   @Tag("long")
   void aMomentAfterTheEndOrANodeThatIsNotThereIsToldAndTheNearestShown()
-      throws IOException, SessionException {
+      throws IOException, RecordingException {
     try (var lab = open(new Moment(PointInTime.parse("99:00"), "n99", ""))) {
       assertThat(lab.snapshotProperty().get().position()).isEqualTo(lab.timeline().journal().end());
       assertThat(lab.notices().shown())
@@ -132,9 +132,9 @@ class MomentOptionsTest {
   }
 
   /// As the window does, without one.
-  private LabViewModel open(Moment moment) throws IOException, SessionException {
+  private LabViewModel open(Moment moment) throws IOException, RecordingException {
     var lab = new LabViewModel(USUAL, LabSettings.DEFAULT);
-    lab.sessions().show(SessionFile.read(file, part -> {}), file);
+    lab.recordings().show(RecordingFile.read(file, part -> {}), file);
     lab.momentLinks().show(moment);
     lab.pulse(System.nanoTime());
     return lab;

@@ -6,8 +6,8 @@ import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
 import hearsay.cli.support.CommandTexts;
 import hearsay.teach.practice.Difficulty;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -43,7 +43,7 @@ class PracticeCommandTest {
   void jsonHasOneLineForEachProblemAndTheSeedStaysText() {
     assertThat(run("Lamport", "--seed", "007", "--count", "3", "--json")).isZero();
 
-    var problem = Problem.of(Topic.LAMPORT, Difficulty.MEDIUM, "007");
+    var problem = Problem.of(PracticeTopic.LAMPORT, Difficulty.MEDIUM, "007");
     var first = printed().getFirst();
     assertThat(printed().stream().map(it -> it.get("seed").stringValue()))
         .containsExactly("007", "007-2", "007-3");
@@ -114,9 +114,10 @@ class PracticeCommandTest {
 
     var problems = Files.readString(sheet);
     var solutions = Files.readString(folder.resolve("exam-solutions.html"));
-    var answer = Problem.of(Topic.VECTOR, Difficulty.MEDIUM, seed).answers().getLast().text();
+    var answer =
+        Problem.of(PracticeTopic.VECTOR, Difficulty.MEDIUM, seed).answers().getLast().text();
     assertThat(problems)
-        .contains(Texts.of(Topic.class).get("rules.events"))
+        .contains(Texts.of(PracticeTopic.class).get("rules.events"))
         .doesNotContain("<b>", "%s", answer, "src=", "href=", "<?xml");
     assertThat(problems.split("<svg", -1)).hasSize(3);
     assertThat(solutions).contains(answer, "&lt;b&gt;&amp;%s-2");

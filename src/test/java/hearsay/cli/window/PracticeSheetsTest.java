@@ -9,8 +9,8 @@ import hearsay.engine.crdt.Item;
 import hearsay.journal.event.CartNames;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.export.sheet.PracticeSheet;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -107,7 +107,7 @@ class PracticeSheetsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aSolutionIsItsQuestionWithTheAnswerAtEachLetter(Topic topic) throws IOException {
+  void aSolutionIsItsQuestionWithTheAnswerAtEachLetter(PracticeTopic topic) throws IOException {
     print(topic.keyword(), "--difficulty", "hard", "--seed", "exam", "--count", PROBLEMS);
 
     checkSheets();
@@ -149,7 +149,8 @@ class PracticeSheetsTest {
   @Test
   void onlyTheSolutionTicksTheOrderOfEachPair() throws IOException {
     print("vector", "--seed", "7");
-    var pairs = Handout.of(Problem.of(Topic.VECTOR, Difficulty.MEDIUM, "7")).exercise().pairs();
+    var pairs =
+        Handout.of(Problem.of(PracticeTopic.VECTOR, Difficulty.MEDIUM, "7")).exercise().pairs();
 
     assertThat(new PrintedFigure(read("s.html")).find("☐")).hasSize(9);
     assertThat(

@@ -15,9 +15,9 @@ import hearsay.engine.node.peer.Reception;
 import hearsay.engine.runtime.Outcome;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -118,14 +118,14 @@ class ProcessClusterTest {
   }
 
   @Test
-  void whatHappenedIsASessionAsAnyOther() throws IOException, SessionException {
+  void whatHappenedIsASessionAsAnyOther() throws IOException, RecordingException {
     cluster.operate("n1", 1).join();
     awaitAgreement();
     var file = directory.resolve("session.hearsay");
 
-    SessionFile.write(file, new Session(cluster.journal(), List.of(), Map.of(), 0), done -> {});
+    RecordingFile.write(file, new Recording(cluster.journal(), List.of(), Map.of(), 0), done -> {});
 
-    var last = SessionFile.read(file, done -> {}).journal().latest();
+    var last = RecordingFile.read(file, done -> {}).journal().latest();
     assertThat(last.isAgreed()).isTrue();
     assertThat(last.node("n1").orElseThrow().shownValue()).isEqualTo(value("n1"));
   }

@@ -9,7 +9,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.CartJournal;
 import hearsay.journal.Journal;
 import hearsay.journal.event.CartNames;
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingJson;
 import hearsay.journal.text.EventText;
 import java.io.IOException;
 import java.util.Set;
@@ -40,7 +40,7 @@ class CartExportTest {
     var events =
         text(TextFormat.JSONL)
             .lines()
-            .map(SessionJson.MAPPER::readTree)
+            .map(RecordingJson.MAPPER::readTree)
             .flatMap(line -> JsonLinesExport.toTraceEvent(line).stream())
             .map(line -> line.path("event").asString());
 

@@ -9,7 +9,7 @@ import hearsay.journal.CustomJournal;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.SessionJson;
+import hearsay.journal.file.RecordingJson;
 import hearsay.journal.text.EventText;
 import java.io.IOException;
 import java.io.StringReader;
@@ -52,7 +52,7 @@ class CustomRuleExportTest {
     var events =
         text(TextFormat.JSONL, CustomJournal.sample(Rule.CUSTOM_COUNTER).journal())
             .lines()
-            .map(SessionJson.MAPPER::readTree)
+            .map(RecordingJson.MAPPER::readTree)
             .toList();
     var state = events.getLast().path("after");
 

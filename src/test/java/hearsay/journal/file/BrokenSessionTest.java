@@ -42,7 +42,7 @@ class BrokenSessionTest {
   private static final int STEPS = Integer.getInteger("hearsay.session.steps", 400);
   private static final String REFUSAL = RECORDING.pattern("line", ANY, ANY);
 
-  private static Session session(Rule rule, long seed) {
+  private static Recording recording(Rule rule, long seed) {
     return SessionFixtures.of(
         SessionFixtures.journal(RandomStory.of(rule, seed, STEPS).entries(), STEPS / 2));
   }
@@ -52,7 +52,7 @@ class BrokenSessionTest {
     try {
       SessionFixtures.read(file);
       return false;
-    } catch (SessionException e) {
+    } catch (RecordingException e) {
       assertThat(e.getMessage()).as(what).matches(REFUSAL).hasSizeLessThan(600);
       assertThat(e.getMessage()).as(what).doesNotContain("hearsay.", ".java");
       return true;
@@ -67,7 +67,7 @@ class BrokenSessionTest {
   @CsvSource({"PN,1", "VERSIONED,2"})
   @Tag("long")
   void flippedBytesOfThePackedFileAreNoticed(Rule rule, long seed) throws Exception {
-    var file = SessionFixtures.packed(session(rule, seed));
+    var file = SessionFixtures.packed(recording(rule, seed));
     var lines = SessionFixtures.lines(SessionFixtures.read(file));
     var random = new Random(seed);
     int harmless = 0;
@@ -91,7 +91,7 @@ class BrokenSessionTest {
   @CsvSource({"PN,3", "VERSIONED,4"})
   @Tag("long")
   void flippedBytesOfTheTextAreReadAsTheySayOrRefused(Rule rule, long seed) throws Exception {
-    var file = text(SessionFixtures.lines(session(rule, seed)));
+    var file = text(SessionFixtures.lines(recording(rule, seed)));
     var random = new Random(seed);
     int refused = 0;
 
@@ -109,7 +109,7 @@ class BrokenSessionTest {
   @CsvSource({"PN,5", "VERSIONED,6"})
   @Tag("long")
   void aFileThatWasCutOffAnywhereIsRefused(Rule rule, long seed) throws Exception {
-    var session = session(rule, seed);
+    var session = recording(rule, seed);
     var random = new Random(seed);
 
     for (var file :
@@ -128,7 +128,7 @@ class BrokenSessionTest {
   @Tag("long")
   @Sweep.Sample(every = 2)
   void linesThatWereMovedDroppedOrRepeatedAreNoticed(Rule rule, long seed) throws Exception {
-    var lines = SessionFixtures.lines(session(rule, seed));
+    var lines = SessionFixtures.lines(recording(rule, seed));
     var random = new Random(seed);
 
     for (int round = 0; round < 32; round++) {
@@ -153,7 +153,7 @@ class BrokenSessionTest {
   @Tag("long")
   @Sweep.Sample(every = 2)
   void numbersThatNobodyCountsTo(Rule rule, long seed) throws Exception {
-    var lines = SessionFixtures.lines(session(rule, seed));
+    var lines = SessionFixtures.lines(recording(rule, seed));
     var random = new Random(seed);
     var numbers =
         List.of(
@@ -269,7 +269,7 @@ class BrokenSessionTest {
             new JournalEvent.Warned("n1", Detail.literal("x")),
             new JournalEvent.LinkFaultsChanged(new Link("n1", "n2"), LinkFaults.NONE));
     var session =
-        new Session(journal, List.of(), Map.of("n1", new Session.Position(0.5, 0.5)), 1_000);
+        new Recording(journal, List.of(), Map.of("n1", new Recording.Position(0.5, 0.5)), 1_000);
     var lines = new ArrayList<String>();
     for (var line : SessionFixtures.lines(session)) {
       lines.add(line.replace(part, replacement));
@@ -277,7 +277,7 @@ class BrokenSessionTest {
     assertThat(lines).isNotEqualTo(SessionFixtures.lines(session));
 
     assertThatThrownBy(() -> SessionFixtures.read(lines))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessage(message);
   }
 
@@ -296,7 +296,7 @@ class BrokenSessionTest {
       })
   void whatIsNoSessionIsSaidToBeNone(String text) {
     assertThatThrownBy(() -> SessionFixtures.read(text.getBytes(StandardCharsets.ISO_8859_1)))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageStartingWith(RECORDING.text("line", "1", ""));
   }
 
@@ -326,7 +326,7 @@ class BrokenSessionTest {
             "{\"end\":3}");
 
     assertThatThrownBy(() -> SessionFixtures.read(edited))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageMatching(RECORDING.pattern("line", "5", RECORDING.text("impossible", ANY)));
   }
 
@@ -336,7 +336,7 @@ class BrokenSessionTest {
     var bomb = packed(List.of(), 200 << 20, line -> "a".repeat(1 << 20));
 
     assertThatThrownBy(() -> SessionFixtures.read(bomb))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessage(RECORDING.text("line", "1", RECORDING.text("line.long")));
   }
 
@@ -353,8 +353,8 @@ class BrokenSessionTest {
     }
     var bytes = new ByteArrayInputStream(text(file));
 
-    assertThatThrownBy(() -> new SessionReader(bytes, 64 << 20).read())
-        .isInstanceOf(SessionException.class)
+    assertThatThrownBy(() -> new RecordingReader(bytes, 64 << 20).read())
+        .isInstanceOf(RecordingException.class)
         .hasMessageMatching(RECORDING.pattern("line", ANY, RECORDING.text("memory", "64")));
   }
 
@@ -362,9 +362,10 @@ class BrokenSessionTest {
   @Test
   @Tag("long")
   void wholeStatesCostTheirTextOnlyWhereTheyNameNewActors() throws Exception {
-    assertThat(new SessionReader(wholeStates(state -> 0), 8 << 20).read().journal().end()).isZero();
+    assertThat(new RecordingReader(wholeStates(state -> 0), 8 << 20).read().journal().end())
+        .isZero();
 
-    assertThatThrownBy(() -> new SessionReader(wholeStates(state -> state), 8 << 20).read())
+    assertThatThrownBy(() -> new RecordingReader(wholeStates(state -> state), 8 << 20).read())
         .hasMessageContaining(RECORDING.text("memory", "8"));
   }
 
@@ -393,8 +394,8 @@ class BrokenSessionTest {
     }
     var bytes = new ByteArrayInputStream(text(file));
 
-    assertThatThrownBy(() -> new SessionReader(bytes, 1 << 20).read())
-        .isInstanceOf(SessionException.class)
+    assertThatThrownBy(() -> new RecordingReader(bytes, 1 << 20).read())
+        .isInstanceOf(RecordingException.class)
         .hasMessageMatching(RECORDING.pattern("line", ANY, RECORDING.text("memory", "1")));
   }
 
@@ -405,7 +406,7 @@ class BrokenSessionTest {
     lines.set(0, lines.getFirst().replace("\"saved\":", "\"deep\":" + "[".repeat(100_000)));
 
     assertThatThrownBy(() -> SessionFixtures.read(lines))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageStartingWith(RECORDING.text("line", "1", ""));
   }
 

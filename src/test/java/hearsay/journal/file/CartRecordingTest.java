@@ -87,7 +87,7 @@ class CartRecordingTest {
 
     assertThatThrownBy(() ->
             SessionFixtures.read(lines.stream().map(line -> line.replace(valid, edited)).toList()))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageContaining(cause);
   }
 }

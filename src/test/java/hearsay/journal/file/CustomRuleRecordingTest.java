@@ -77,7 +77,7 @@ class CustomRuleRecordingTest {
     var edited = lines.stream().map(line -> line.replaceFirst(pattern, expanded)).toList();
 
     assertThatThrownBy(() -> SessionFixtures.read(edited))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageContaining(cause);
   }
 
@@ -91,7 +91,7 @@ class CustomRuleRecordingTest {
       String sample, String name, String failed, String verdict) throws Exception {
     var file = Path.of("src/test/resources/hearsay/released/format-8", sample + ".hearsay");
 
-    var end = SessionFile.read(file, _ -> {}).journal().latest();
+    var end = RecordingFile.read(file, _ -> {}).journal().latest();
 
     assertThat(end.ruleName()).isEqualTo(name);
     assertThat(end.ruleFaults()).containsOnlyKeys(failed.split(" "));
@@ -118,7 +118,7 @@ class CustomRuleRecordingTest {
             .replace("\"text\":\"", "\"text\":\"" + "1, ".repeat(5_000));
 
     var read =
-        new SessionReader(
+        new RecordingReader(
                 new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)), 1_000_000)
             .read();
 

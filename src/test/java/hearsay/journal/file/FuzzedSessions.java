@@ -20,12 +20,12 @@ public final class FuzzedSessions implements FuzzedReader {
   public boolean accepts(byte[] bytes) throws IOException {
     try {
       var text = new ByteArrayInputStream(bytes);
-      var journal = new SessionReader(text, MAX_MEMORY_BYTES).read().journal();
+      var journal = new RecordingReader(text, MAX_MEMORY_BYTES).read().journal();
       for (var position = journal.begin(); position <= journal.end(); position++) {
         journal.snapshotAt(position);
       }
       return true;
-    } catch (SessionException e) {
+    } catch (RecordingException e) {
       return false;
     }
   }

@@ -35,7 +35,7 @@ class OperationRecordingTest {
   }
 
   private static Journal open(String name) throws Exception {
-    return SessionFile.read(sample(name), _ -> {}).journal();
+    return RecordingFile.read(sample(name), _ -> {}).journal();
   }
 
   @Test
@@ -86,8 +86,8 @@ class OperationRecordingTest {
       out.write(text(name).replaceAll(pattern, damage).getBytes(UTF_8));
     }
 
-    assertThatThrownBy(() -> SessionFile.read(file, _ -> {}))
-        .isInstanceOf(SessionException.class)
+    assertThatThrownBy(() -> RecordingFile.read(file, _ -> {}))
+        .isInstanceOf(RecordingException.class)
         .hasMessageContaining(reason);
   }
 }

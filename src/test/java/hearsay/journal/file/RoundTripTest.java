@@ -66,7 +66,7 @@ class RoundTripTest {
 
     var read =
         SessionFixtures.read(
-            SessionFixtures.packed(new Session(journal, List.of(), Map.of(), order, 0)));
+            SessionFixtures.packed(new Recording(journal, List.of(), Map.of(), order, 0)));
 
     assertThat(read.rows()).isEqualTo(order);
   }
@@ -108,7 +108,7 @@ class RoundTripTest {
   void everySessionIsWrittenInTheCurrentVersion() throws Exception {
     var plain = SessionFixtures.of(SessionFixtures.journal(new JournalEvent.Paused()));
     var marks = List.of(new Bookmark(0, "begin"), Bookmark.of(1, "as long as it takes ".repeat(9)));
-    var noted = new Session(plain.journal(), marks, Map.of(), 0);
+    var noted = new Recording(plain.journal(), marks, Map.of(), 0);
 
     assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":17");
     assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":17");

@@ -15,7 +15,7 @@ import tools.jackson.databind.ObjectReader;
 
 class SessionDetailsTest {
   private final ObjectReader json =
-      SessionJson.MAPPER
+      RecordingJson.MAPPER
           .readerFor(Detail.class)
           .withAttribute(StateTable.class, new StateTable())
           .withAttribute(MemoryBudget.class, new MemoryBudget(1 << 20));
@@ -44,7 +44,7 @@ class SessionDetailsTest {
 
   @Test
   void exportsHaveKeys() {
-    assertThat(SessionJson.MAPPER.writeValueAsString(Detail.of("lost"))).isEqualTo("[\"lost\"]");
+    assertThat(RecordingJson.MAPPER.writeValueAsString(Detail.of("lost"))).isEqualTo("[\"lost\"]");
   }
 
   @ParameterizedTest

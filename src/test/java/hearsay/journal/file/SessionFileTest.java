@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.RandomStory;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.importer.RecordingLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SessionFileTest {
   @TempDir private Path directory;
 
-  private final Session session =
+  private final Recording session =
       SessionFixtures.of(
           SessionFixtures.journal(RandomStory.of(Rule.PN, 1, 3_000).entries(), 100_000));
 
@@ -33,8 +33,8 @@ class SessionFileTest {
     var writing = new ArrayList<Double>();
     var reading = new ArrayList<Double>();
 
-    SessionFile.write(file, session, writing::add);
-    var read = SessionFile.read(file, reading::add);
+    RecordingFile.write(file, session, writing::add);
+    var read = RecordingFile.read(file, reading::add);
 
     SessionFixtures.assertSame(read.journal(), session.journal(), 500);
     assertThat(writing).isSorted().allMatch(part -> part >= 0 && part <= 1).endsWith(1.0);
@@ -46,16 +46,16 @@ class SessionFileTest {
   void whereNothingCanBeWrittenIsSaid() {
     var nowhere = directory.resolve("no/lesson.hearsay");
 
-    assertThatThrownBy(() -> SessionFile.write(nowhere, session, part -> {}))
+    assertThatThrownBy(() -> RecordingFile.write(nowhere, session, part -> {}))
         .isInstanceOf(IOException.class)
         .hasMessage(FILE.text("unwritable", nowhere, FILE.text("nowhere")));
-    assertThatThrownBy(() -> SessionFile.write(directory, session, part -> {}))
+    assertThatThrownBy(() -> RecordingFile.write(directory, session, part -> {}))
         .isInstanceOf(IOException.class)
         .hasMessage(FILE.text("unwritable", directory, FILE.text("directory")));
-    assertThatThrownBy(() -> SessionFile.read(nowhere, part -> {}))
+    assertThatThrownBy(() -> RecordingFile.read(nowhere, part -> {}))
         .isInstanceOf(IOException.class)
         .hasMessage(RECORDING.text("unreadable", nowhere, FILE.text("missing")));
-    assertThatThrownBy(() -> SessionFile.read(directory, part -> {}))
+    assertThatThrownBy(() -> RecordingFile.read(directory, part -> {}))
         .isInstanceOf(IOException.class)
         .hasMessageStartingWith(RECORDING.text("unreadable", directory, ""));
   }
@@ -73,8 +73,8 @@ class SessionFileTest {
     var file =
         Files.write(directory.resolve("half.hearsay"), Arrays.copyOf(whole, whole.length / 2));
 
-    assertThatThrownBy(() -> SessionLoader.read(file, part -> {}))
-        .isInstanceOf(SessionException.class)
+    assertThatThrownBy(() -> RecordingLoader.read(file, part -> {}))
+        .isInstanceOf(RecordingException.class)
         .hasMessageMatching(RECORDING.pattern("line", ANY, RECORDING.text("breaks_off")));
   }
 }

@@ -35,32 +35,32 @@ public final class SessionFixtures {
     return journal;
   }
 
-  static Session of(Journal journal) {
-    return new Session(
+  static Recording of(Journal journal) {
+    return new Recording(
         journal,
         List.of(new Bookmark(journal.begin(), "the „beginning“")),
-        Map.of("n1", new Session.Position(0.1 + 0.2, 1e-17)),
+        Map.of("n1", new Recording.Position(0.1 + 0.2, 1e-17)),
         1_700_000_000_123L);
   }
 
-  static byte[] packed(Session session) throws IOException {
+  static byte[] packed(Recording session) throws IOException {
     var out = new ByteArrayOutputStream();
-    SessionWriter.write(out, session, JournalCopy.of(session.journal()), part -> {});
+    RecordingWriter.write(out, session, JournalCopy.of(session.journal()), part -> {});
     return out.toByteArray();
   }
 
   /// The lines of a session's file.
-  static List<String> lines(Session session) throws IOException {
+  static List<String> lines(Recording session) throws IOException {
     try (var in = new GZIPInputStream(new ByteArrayInputStream(packed(session)))) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
     }
   }
 
-  static Session read(byte[] file) throws IOException, SessionException {
-    return new SessionReader(SessionFile.decompressed(new ByteArrayInputStream(file))).read();
+  static Recording read(byte[] file) throws IOException, RecordingException {
+    return new RecordingReader(RecordingFile.decompressed(new ByteArrayInputStream(file))).read();
   }
 
-  static Session read(List<String> lines) throws IOException, SessionException {
+  static Recording read(List<String> lines) throws IOException, RecordingException {
     return read(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
   }
 

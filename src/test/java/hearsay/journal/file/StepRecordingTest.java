@@ -28,7 +28,7 @@ class StepRecordingTest {
   }
 
   /// Reads a recording whose third line holds this event, written with single quotation marks.
-  private static Session read(String event) throws Exception {
+  private static Recording read(String event) throws Exception {
     var lines =
         new ArrayList<>(SessionFixtures.lines(SessionFixtures.of(journal(new Step.Crash("n1")))));
     var line = lines.get(2);
@@ -42,9 +42,9 @@ class StepRecordingTest {
   }
 
   static void assertRefused(String event) {
-    var where = Texts.of(SessionException.class).get("line", "3", "");
+    var where = Texts.of(RecordingException.class).get("line", "3", "");
     assertThatThrownBy(() -> read(event))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageStartingWith(where.strip());
   }
 

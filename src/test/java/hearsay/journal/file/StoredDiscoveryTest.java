@@ -33,7 +33,7 @@ class StoredDiscoveryTest {
 
   @Test
   void theStoredSampleHasANewcomerInItsBaseAndAnotherAtItsEnd() throws Exception {
-    var journal = SessionFile.read(SAMPLES.resolve("discovery.hearsay"), _ -> {}).journal();
+    var journal = RecordingFile.read(SAMPLES.resolve("discovery.hearsay"), _ -> {}).journal();
 
     assertThat(journal.base().awaitingPeers()).containsExactly("n3");
     assertThat(journal.latest().awaitingPeers()).containsExactly("n4");

@@ -38,7 +38,7 @@ class StoredErasureTest {
 
   @Test
   void theStoredSampleOfAPausedStoryHasItsSteps() throws Exception {
-    var journal = SessionFile.read(SAMPLES.resolve("pause.hearsay"), _ -> {}).journal();
+    var journal = RecordingFile.read(SAMPLES.resolve("pause.hearsay"), _ -> {}).journal();
 
     assertThat(StepLog.of(journal))
         .map(it -> it.step().toString())
@@ -47,7 +47,7 @@ class StoredErasureTest {
 
   @Test
   void theStoredSampleHasAnErasedDiskInItsBaseAndAnotherAtItsEnd() throws Exception {
-    var journal = SessionFile.read(SAMPLES.resolve("erase.hearsay"), _ -> {}).journal();
+    var journal = RecordingFile.read(SAMPLES.resolve("erase.hearsay"), _ -> {}).journal();
 
     assertThat(journal.base().down()).extracting(NodeSnapshot::name).containsExactly("n2");
     assertThat(journal.base().recoverable()).isEmpty();

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class StoredNamesTest {
-  /// Types that [SessionTypes] writes as text or through another record.
+  /// Types that [RecordingTypes] writes as text or through another record.
   private static final List<Class<?>> CONVERTED =
       List.of(
           ActorId.class,
@@ -46,13 +46,13 @@ class StoredNamesTest {
   @Test
   void everyStoredTypeHasExplicitNames() {
     List.of(
-            SessionHeader.class,
+            RecordingHeader.class,
             JournalEntry.class,
             StateLine.class,
-            SessionLine.Base.class,
-            SessionLine.End.class,
-            SessionTypes.Versioned.class,
-            SessionTypes.Totals.class,
+            RecordingLine.Base.class,
+            RecordingLine.End.class,
+            RecordingTypes.Versioned.class,
+            RecordingTypes.Totals.class,
             OperationSet.Saved.class,
             Reachability.Saved.class)
         .forEach(this::visit);
@@ -64,7 +64,7 @@ class StoredNamesTest {
   void anUnlistedRecordIsNotWritten() {
     record Unlisted(int value) {}
 
-    assertThatThrownBy(() -> SessionJson.MAPPER.writeValueAsString(new Unlisted(1)))
+    assertThatThrownBy(() -> RecordingJson.MAPPER.writeValueAsString(new Unlisted(1)))
         .hasMessageContaining(Unlisted.class.getName());
   }
 

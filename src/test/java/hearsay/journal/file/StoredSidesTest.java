@@ -66,7 +66,7 @@ class StoredSidesTest {
 
     assertThat(read.base().seats()).isEqualTo(journal.base().seats());
     assertThat(read.base().seats()).map(Seat::index).containsExactly(2, 0, 1);
-    assertThat(SessionFile.read(sample, _ -> {}).journal().base().seats())
+    assertThat(RecordingFile.read(sample, _ -> {}).journal().base().seats())
         .isEqualTo(journal.base().seats());
   }
 
@@ -87,14 +87,14 @@ class StoredSidesTest {
             .map(line -> line.replace("\"now\":[{\"index\":2", "\"now\":[{\"index\":" + index))
             .toList();
 
-    assertThatThrownBy(() -> SessionFixtures.read(lines)).isInstanceOf(SessionException.class);
+    assertThatThrownBy(() -> SessionFixtures.read(lines)).isInstanceOf(RecordingException.class);
   }
 
   @Test
   void storedSampleHasItsNames() throws Exception {
     var file = Path.of("src/test/resources/hearsay/released/format-14/sides.hearsay");
 
-    assertThat(names(SessionFile.read(file, _ -> {}).journal()))
+    assertThat(names(RecordingFile.read(file, _ -> {}).journal()))
         .containsExactlyInAnyOrder("Europe", "America", "C");
   }
 }

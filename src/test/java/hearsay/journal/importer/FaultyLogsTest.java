@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.RECORDING;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FaultyLogsTest {
   @TempDir private Path folder;
 
-  private Session read(String sample) throws Exception {
+  private Recording read(String sample) throws Exception {
     var text = sample.replace('\'', '"').replace('~', '\n');
-    return SessionLoader.read(Files.writeString(folder.resolve("run.log"), text), _ -> {});
+    return RecordingLoader.read(Files.writeString(folder.resolve("run.log"), text), _ -> {});
   }
 
-  private static <T> List<T> events(Session session, Class<T> type) {
+  private static <T> List<T> events(Recording session, Class<T> type) {
     return session.journal().read(0, (int) session.journal().end()).stream()
         .map(entry -> entry.event())
         .filter(type::isInstance)

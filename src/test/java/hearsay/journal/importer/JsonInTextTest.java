@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,9 +25,9 @@ class JsonInTextTest {
 
   @TempDir private Path directory;
 
-  private Session read(String log) throws Exception {
+  private Recording read(String log) throws Exception {
     var text = log.replace('\'', '"').replace('~', '\n');
-    return SessionLoader.read(Files.writeString(directory.resolve("run.log"), text), _ -> {});
+    return RecordingLoader.read(Files.writeString(directory.resolve("run.log"), text), _ -> {});
   }
 
   private void assertTextsAreKept(String layout, List<String> texts) throws Exception {

@@ -6,7 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.Labels;
 import hearsay.journal.spacetime.RunEvents;
@@ -121,7 +121,7 @@ class OwnExportTest {
     return text.toString();
   }
 
-  private Session open(String text) throws Exception {
-    return SessionLoader.read(Files.writeString(directory.resolve("run.jsonl"), text), _ -> {});
+  private Recording open(String text) throws Exception {
+    return RecordingLoader.read(Files.writeString(directory.resolve("run.jsonl"), text), _ -> {});
   }
 }

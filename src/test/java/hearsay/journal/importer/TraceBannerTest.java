@@ -32,7 +32,7 @@ class TraceBannerTest {
     var text = log.replaceAll("\\d", "a {\"a\":$0}").replace('~', '\n');
 
     var session =
-        SessionLoader.read(Files.writeString(directory.resolve("run.log"), text), _ -> {});
+        RecordingLoader.read(Files.writeString(directory.resolve("run.log"), text), _ -> {});
 
     assertThat(session.journal().read(0, (int) session.journal().end()))
         .map(entry -> entry.event())

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,12 +29,12 @@ class TraceFieldsTest {
 
   @TempDir private Path directory;
 
-  private Session read(String text) throws Exception {
-    return SessionLoader.read(
+  private Recording read(String text) throws Exception {
+    return RecordingLoader.read(
         Files.writeString(directory.resolve("run.log"), text.replace('\'', '"')), _ -> {});
   }
 
-  private static List<String> delivered(Session session) {
+  private static List<String> delivered(Recording session) {
     return session.journal().read(0, (int) session.journal().end()).stream()
         .map(entry -> entry.event())
         .filter(JournalEvent.FrameDelivered.class::isInstance)

@@ -8,7 +8,7 @@ import hearsay.base.text.Wording;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,18 +38,18 @@ class TraceFormatsTest {
 
   @TempDir private Path directory;
 
-  private Session read(String text) throws Exception {
+  private Recording read(String text) throws Exception {
     return read(text, "UTF-8");
   }
 
-  private Session read(String text, String charset) throws Exception {
+  private Recording read(String text, String charset) throws Exception {
     var content = text.replace('\'', '"').replace('~', '\n');
-    return SessionLoader.read(
+    return RecordingLoader.read(
         Files.writeString(directory.resolve("run.log"), content, Charset.forName(charset)),
         _ -> {});
   }
 
-  private static <T> List<T> events(Session session, Class<T> type) {
+  private static <T> List<T> events(Recording session, Class<T> type) {
     return session.journal().read(0, (int) session.journal().end()).stream()
         .map(entry -> entry.event())
         .filter(type::isInstance)
@@ -57,13 +57,13 @@ class TraceFormatsTest {
         .toList();
   }
 
-  private static List<String> labels(Session session) {
+  private static List<String> labels(Recording session) {
     return events(session, JournalEvent.OperationsApplied.class).stream()
         .map(event -> event.node() + ":" + Objects.requireNonNull(event.note()).text())
         .toList();
   }
 
-  private static void assertOneDelivery(Session session) {
+  private static void assertOneDelivery(Recording session) {
     assertThat(events(session, JournalEvent.FrameDelivered.class))
         .map(JournalEvent.FrameDelivered::link)
         .containsExactly(new Link("a", "b"));

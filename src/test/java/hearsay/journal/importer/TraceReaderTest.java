@@ -14,10 +14,10 @@ import hearsay.journal.causality.VectorClocks;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.export.TextFormatTest;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingJson;
 import hearsay.journal.file.SessionFixtures;
-import hearsay.journal.file.SessionJson;
 import hearsay.journal.series.TimeSeries;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.spread.RumourQuery;
@@ -49,24 +49,24 @@ class TraceReaderTest {
 
   @TempDir private Path directory;
 
-  private Session read(String... lines) throws IOException, SessionException {
+  private Recording read(String... lines) throws IOException, RecordingException {
     var file = directory.resolve("some.log");
     Files.writeString(file, String.join("\n", lines));
-    return SessionLoader.read(file, part -> {});
+    return RecordingLoader.read(file, part -> {});
   }
 
-  private static Session sample(String name) throws Exception {
+  private static Recording sample(String name) throws Exception {
     var file =
         Objects.requireNonNull(
             TraceReaderTest.class.getResource("/hearsay/journal/importer/traces/" + name), name);
-    return SessionLoader.read(Path.of(file.toURI()), part -> {});
+    return RecordingLoader.read(Path.of(file.toURI()), part -> {});
   }
 
   private static String problem(int line, String key, Object... arguments) {
     return RECORDING.text("trace.place", line, RECORDING.text(key, arguments));
   }
 
-  private static List<String> words(Session session) {
+  private static List<String> words(Recording session) {
     var journal = session.journal();
     return journal.read(0, (int) journal.end()).stream()
         .map(entry -> EventText.line(entry.event()))
@@ -119,7 +119,7 @@ class TraceReaderTest {
   }
 
   private static Map<String, Long> clock(String json) {
-    return SessionJson.MAPPER.readValue(json, new TypeReference<Map<String, Long>>() {});
+    return RecordingJson.MAPPER.readValue(json, new TypeReference<Map<String, Long>>() {});
   }
 
   @Test
@@ -241,7 +241,7 @@ class TraceReaderTest {
   @Tag("long")
   void anExpressionThatCantBeUsedIsRefusedWithItsLine() {
     assertThatThrownBy(() -> read("(?<host>a)(?<clock>b", "", "ab"))
-        .isInstanceOf(SessionException.class)
+        .isInstanceOf(RecordingException.class)
         .hasMessageMatching(RECORDING.pattern("line", 1, RECORDING.text("trace.syntax", ANY)));
     assertThatThrownBy(() -> read("(?<host>(a|aa)+\\2)b(?<clock>)(?<event>)", "", "a".repeat(60)))
         .hasMessage(RECORDING.text("line", 1, RECORDING.text("trace.slow")));
@@ -345,7 +345,7 @@ class TraceReaderTest {
     for (var text : List.of(lines, rumours.toString().getBytes(StandardCharsets.UTF_8))) {
       assertThatThrownBy(() ->
               TraceReader.read(TraceReader.Format.JSON, new ByteArrayInputStream(text), 0, 200_000))
-          .isInstanceOf(SessionException.class)
+          .isInstanceOf(RecordingException.class)
           .hasMessageFindingMatch(RECORDING.pattern("memory", ANY));
     }
   }

@@ -12,7 +12,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.causality.Timestamp;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.story.Stories;
 import hearsay.teach.lesson.expression.Expression;
 import hearsay.teach.lesson.expression.Snapshots;
@@ -190,7 +190,7 @@ class RunEventsTest {
   }
 
   /// Asks after every step about its last event, and compares that with each node's last.
-  private static void checkLessons(StoryOracle oracle, Session session) {
+  private static void checkLessons(StoryOracle oracle, Recording session) {
     var latest = new HashMap<Integer, StoryOracle.Event>();
     for (int i = 0; i < oracle.events.size(); i++) {
       var event = oracle.events.get(i);

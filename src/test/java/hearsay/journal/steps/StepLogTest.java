@@ -19,8 +19,8 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.JournalCopy;
-import hearsay.journal.file.SessionFile;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.RecordingFile;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.StepText;
 import hearsay.teach.lesson.LessonCommands;
@@ -281,7 +281,7 @@ class StepLogTest {
 
   @Test
   void continuedOlderRecordingHasItsInferredStepsAndThenTheJournalledOnes() throws Exception {
-    var older = SessionFile.read(RELEASED.resolve("d2558802/amnesia.hearsay"), _ -> {}).journal();
+    var older = RecordingFile.read(RELEASED.resolve("d2558802/amnesia.hearsay"), _ -> {}).journal();
     var restart = StepLog.of(older).get(3);
 
     try (var cluster = Cluster.resume(older, restart.begin(), ClusterSettings.of(1))) {
@@ -341,7 +341,7 @@ class StepLogTest {
 
   @Test
   void recordedStoryHasOneStepForEachOfItsOwn() throws Exception {
-    var session = SessionFile.read(RELEASED.resolve("d2558802/manual.hearsay"), _ -> {});
+    var session = RecordingFile.read(RELEASED.resolve("d2558802/manual.hearsay"), _ -> {});
 
     assertThat(notation(session.journal()))
         .isEqualTo(session.bookmarks().stream().map(it -> it.name()).toList());
@@ -357,7 +357,7 @@ class StepLogTest {
   @MethodSource("releasedRecordings")
   @Tag("long")
   void stepsOfAReleasedRecordingAreInOrderAndHoldEveryUpdate(Path file) throws Exception {
-    var journal = SessionFile.read(file, _ -> {}).journal();
+    var journal = RecordingFile.read(file, _ -> {}).journal();
     var steps = StepLog.of(journal);
 
     assertThat(steps).map(TakenStep::begin).isSorted().doesNotHaveDuplicates();
@@ -377,7 +377,7 @@ class StepLogTest {
     var file = folder.resolve("trace.log");
     Files.writeString(file, "a {\"a\":1}\nstarted\na {\"a\":2}\nelected\nb {\"b\":1}\nvoted\n");
 
-    assertThat(StepLog.of(SessionLoader.read(file, _ -> {}).journal()))
+    assertThat(StepLog.of(RecordingLoader.read(file, _ -> {}).journal()))
         .map(TakenStep::note)
         .containsExactlyInAnyOrder("a: started", "a: elected", "b: voted");
   }

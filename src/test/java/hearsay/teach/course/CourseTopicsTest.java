@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.story.Lecture;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ class CourseTopicsTest {
   @Test
   void eachKindOfProblemBelongsToOneTopic() {
     assertThat(Course.TOPICS.stream().flatMap(it -> it.problems().stream()))
-        .containsExactlyInAnyOrder(Topic.values());
+        .containsExactlyInAnyOrder(PracticeTopic.values());
   }
 
   @Test

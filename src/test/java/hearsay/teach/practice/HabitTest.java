@@ -29,7 +29,7 @@ class HabitTest {
     "CAUSAL, TOO_EARLY HELD BUFFER_NOT_SEARCHED RECEIVE_COUNTED"
   })
   @Tag("long")
-  void habitFailsEveryChosenProblemAndIsNeverMisnamed(Topic topic, String names) {
+  void habitFailsEveryChosenProblemAndIsNeverMisnamed(PracticeTopic topic, String names) {
     var problems =
         Stream.of(Difficulty.MEDIUM, Difficulty.HARD)
             .flatMap(size -> Problem.random(topic, size, 30, new Random(1)))
@@ -37,7 +37,7 @@ class HabitTest {
     assertThat(problems).hasSize(60).extracting(Problem::text).doesNotHaveDuplicates();
     for (var problem : problems) {
       assertThat(Problem.of(topic, problem.difficulty(), problem.seed())).isEqualTo(problem);
-      if (topic == Topic.OR_SET) {
+      if (topic == PracticeTopic.OR_SET) {
         assertThat(new Textbook(problem).features).contains("add wins over a later remove");
       }
       var marker = marker(problem);
@@ -59,7 +59,7 @@ class HabitTest {
   @ParameterizedTest
   @CsvSource({"1/1/2/2/3/3/1/4/4/4, NO_INCREMENT", "0///////// ,"})
   void laterBoxesDecideBetweenSlips(String typed, Slip slip) {
-    var marker = marker(Problem.of(Topic.LAMPORT, Difficulty.MEDIUM, "19635"));
+    var marker = marker(Problem.of(PracticeTopic.LAMPORT, Difficulty.MEDIUM, "19635"));
 
     assertThat(marker.mark(boxes(typed)).slip().orElse(null)).isEqualTo(slip);
   }

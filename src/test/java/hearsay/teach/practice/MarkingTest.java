@@ -35,7 +35,7 @@ class MarkingTest {
     "CAUSAL, TOO_EARLY HELD BUFFER_NOT_SEARCHED RECEIVE_COUNTED"
   })
   @Tag("long")
-  void slipIsFoundAtItsBoxAndNeverGetsAWrongName(Topic topic, String names) {
+  void slipIsFoundAtItsBoxAndNeverGetsAWrongName(PracticeTopic topic, String names) {
     var slips = Stream.of(names.split(" ", -1)).map(Slip::valueOf).toList();
     var named = new HashSet<Slip>();
     for (int seed = 0; seed < PROBLEMS; seed++) {

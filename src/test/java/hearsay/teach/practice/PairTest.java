@@ -20,7 +20,7 @@ class PairTest {
   @ParameterizedTest
   @EnumSource(names = {"VECTOR", "VERSION_VECTORS"})
   @Tag("long")
-  void threePairsIncludeAnOrderedAndAConcurrentOne(Topic topic) {
+  void threePairsIncludeAnOrderedAndAConcurrentOne(PracticeTopic topic) {
     for (int seed = 0; seed < 300; seed++) {
       var problem = Problem.of(topic, Difficulty.values()[seed % 3], "" + seed);
       var moves = Problem.moves(topic, problem.difficulty(), problem.seed()).all();
@@ -45,9 +45,9 @@ class PairTest {
     }
   }
 
-  private static List<Integer> seen(Topic topic, Move<?> move) {
+  private static List<Integer> seen(PracticeTopic topic, Move<?> move) {
     return move.past()
-        .filter(it -> topic == Topic.VECTOR || it.event().update() != null)
+        .filter(it -> topic == PracticeTopic.VECTOR || it.event().update() != null)
         .map(Move::index)
         .toList();
   }
@@ -55,13 +55,13 @@ class PairTest {
   /// Printed sheets rely on this choice.
   @Test
   void seedKeepsItsPairsAlsoOnRealNodes() throws IOException {
-    var problem = Problem.of(Topic.VECTOR, Difficulty.MEDIUM, "1");
+    var problem = Problem.of(PracticeTopic.VECTOR, Difficulty.MEDIUM, "1");
 
     assertThat(
             problem.pairs().stream().map(it -> it.first() + " " + it.answer() + " " + it.second()))
         .containsExactly("5 CONCURRENT 9", "1 BEFORE 6", "1 BEFORE 4");
     assertThat(Handout.of(problem).exercise().pairs()).isEqualTo(problem.pairs());
-    assertThat(Problem.of(Topic.LAMPORT, Difficulty.MEDIUM, "1").pairs()).isEmpty();
+    assertThat(Problem.of(PracticeTopic.LAMPORT, Difficulty.MEDIUM, "1").pairs()).isEmpty();
   }
 
   @ParameterizedTest

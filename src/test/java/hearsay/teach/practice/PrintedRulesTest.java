@@ -86,7 +86,7 @@ class PrintedRulesTest {
   void rulesSolveRandomStoriesAndEveryMistakeIsFound(Rule rule) throws Exception {
     for (int seed = 0; seed < 15; seed++) {
       var story = story(rule, new Random(seed));
-      var journal = Handout.of(story, Story.parse(story), EventLabels.VECTOR).session().journal();
+      var journal = Handout.of(story, Story.parse(story), EventLabels.VECTOR).recording().journal();
       for (var labels : List.of(EventLabels.LAMPORT, EventLabels.VERSION, EventLabels.STATE)) {
         if (rule != Rule.VERSIONED || labels != EventLabels.VERSION) {
           assertIsSolvable(

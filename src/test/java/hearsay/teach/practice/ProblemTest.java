@@ -18,14 +18,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks the generated problems against a [Textbook], real nodes and stored samples.
 class ProblemTest {
-  private static Stream<Problem> problems(Topic topic, Difficulty difficulty, int count) {
+  private static Stream<Problem> problems(PracticeTopic topic, Difficulty difficulty, int count) {
     return IntStream.rangeClosed(1, count).mapToObj(n -> Problem.of(topic, difficulty, "" + n));
   }
 
   @ParameterizedTest
   @EnumSource
   @Tag("long")
-  void thousandSeedsGiveDifferentProblemsAboutTheirTopic(Topic topic) {
+  void thousandSeedsGiveDifferentProblemsAboutTheirTopic(PracticeTopic topic) {
     var problems = problems(topic, Difficulty.MEDIUM, 1_000).toList();
 
     assertThat(problems.stream().map(Problem::text).distinct().count()).isGreaterThanOrEqualTo(900);
@@ -36,7 +36,7 @@ class ProblemTest {
   @CsvSource({"EASY, 6, 7", "HARD, 15, 16"})
   @Tag("long")
   void otherDifficultiesChangeOnlyTheSize(Difficulty difficulty, int least, int most) {
-    for (var topic : Topic.values()) {
+    for (var topic : PracticeTopic.values()) {
       problems(topic, difficulty, 50)
           .forEach(problem -> {
             assertThat(problem.steps()).hasSizeBetween(least, most);
@@ -63,7 +63,7 @@ class ProblemTest {
   @ParameterizedTest
   @EnumSource
   @Tag("long")
-  void answersEqualWhatRealNodesShow(Topic topic) throws IOException {
+  void answersEqualWhatRealNodesShow(PracticeTopic topic) throws IOException {
     for (var difficulty : Difficulty.values()) {
       for (var problem : problems(topic, difficulty, 2).toList()) {
         var exercise = Handout.of(problem).exercise();
@@ -81,7 +81,7 @@ class ProblemTest {
   @Tag("long")
   void seedsGiveTheStoredProblems() throws IOException {
     var lines = new ArrayList<String>();
-    for (var topic : Topic.values()) {
+    for (var topic : PracticeTopic.values()) {
       for (var difficulty : Difficulty.values()) {
         var named = Problem.of(topic, difficulty, "Ayşe Müller");
         var checksum = new CRC32();
@@ -97,7 +97,8 @@ class ProblemTest {
 
   @Test
   void seedIsTextWhoseSpacesAndEncodingDoNotMatter() {
-    Function<String, Problem> of = seed -> Problem.of(Topic.VECTOR, Difficulty.MEDIUM, seed);
+    Function<String, Problem> of =
+        seed -> Problem.of(PracticeTopic.VECTOR, Difficulty.MEDIUM, seed);
 
     assertThat(of.apply(" Mu\u0308ller ")).isEqualTo(of.apply("Müller"));
     assertThat(of.apply("007").seed()).isEqualTo("007");
@@ -106,7 +107,7 @@ class ProblemTest {
 
   @Test
   void seriesRepeatsNoStoryAndEachSeedGivesItsProblemAgain() {
-    var series = Problem.series(Topic.CAUSAL, Difficulty.EASY, "7", 60).toList();
+    var series = Problem.series(PracticeTopic.CAUSAL, Difficulty.EASY, "7", 60).toList();
 
     assertThat(series).hasSize(60).extracting(Problem::text).doesNotHaveDuplicates();
     assertThat(series).extracting(Problem::seed).startsWith("7", "7-2");

@@ -48,7 +48,7 @@ final class Textbook {
   /// What the receives were like, such as `ahead` or `duplicate`.
   final Set<String> features = new HashSet<>();
 
-  private final Topic topic;
+  private final PracticeTopic topic;
   private final List<Node> nodes = new ArrayList<>();
   private final Map<String, Sent> messages = new HashMap<>();
   private final Set<List<Integer>> heldByCausality = new HashSet<>();
@@ -60,7 +60,8 @@ final class Textbook {
   Textbook(Problem problem, IntPredicate slipsAt, Slip slip) {
     topic = problem.topic();
     int size = problem.difficulty().nodes();
-    IntStream.range(0, size).forEach(_ -> nodes.add(new Node(topic == Topic.LAMPORT ? 1 : size)));
+    IntStream.range(0, size)
+        .forEach(_ -> nodes.add(new Node(topic == PracticeTopic.LAMPORT ? 1 : size)));
     for (var text : problem.steps()) {
       var step = STEP.matcher(text);
       assertThat(step.matches()).as(text).isTrue();
@@ -82,11 +83,12 @@ final class Textbook {
       message = new Sent(message.sender, entry, message.writes);
     }
     var before = items(node.writes, false);
-    if (topic == Topic.LAMPORT || topic == Topic.VECTOR) {
-      tick(node, topic == Topic.LAMPORT ? 0 : at, message, step.group("out") != null, slips);
+    if (topic == PracticeTopic.LAMPORT || topic == PracticeTopic.VECTOR) {
+      tick(
+          node, topic == PracticeTopic.LAMPORT ? 0 : at, message, step.group("out") != null, slips);
     } else if (message == null) {
       update(node, at, step.group("update"));
-    } else if (topic == Topic.FIFO || topic == Topic.CAUSAL) {
+    } else if (topic == PracticeTopic.FIFO || topic == PracticeTopic.CAUSAL) {
       arrive(node, at, message, slips);
     } else {
       merge(node, at, message, isDuplicate, slips);
@@ -146,7 +148,7 @@ final class Textbook {
     if (update == null) {
       return;
     }
-    node.vector[at] += topic == Topic.MERGE ? Long.parseLong(update) : 1;
+    node.vector[at] += topic == PracticeTopic.MERGE ? Long.parseLong(update) : 1;
     if (Character.isLetter(update.charAt(1))) {
       var seen = node.writes.stream().map(Write::step).collect(Collectors.toSet());
       node.writes.add(new Write(answers.size(), update.substring(1), update.startsWith("+"), seen));
@@ -208,7 +210,7 @@ final class Textbook {
         .allMatch(k ->
             k == message.sender
                 ? message.vector[k] == node.vector[k] + 1
-                : topic == Topic.FIFO || message.vector[k] <= node.vector[k]);
+                : topic == PracticeTopic.FIFO || message.vector[k] <= node.vector[k]);
   }
 
   private static Set<Item> items(Set<Write> writes, boolean doesRemoveWin) {

@@ -41,7 +41,7 @@ class OpenedCardPlaybackTest {
   void open() throws Exception {
     var session = Stories.record(Rule.VERSIONED, STORY);
     onFx(() -> {
-      model.sessions().show(session, "");
+      model.recordings().show(session, "");
       model.appearance().stageProperty().set(StageView.INSIDE);
       graph.add(new GraphView(model));
       LabTheme.apply(new Scene(graph.getFirst(), 1366, 600), model.appearance());

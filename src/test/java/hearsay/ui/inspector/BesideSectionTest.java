@@ -59,7 +59,7 @@ class BesideSectionTest {
   }
 
   private static List<String> told(ClusterSnapshot here, ClusterSnapshot there) {
-    return TwinSection.of(here, there, "Now", "At 0:42").rows().stream()
+    return ComparisonSection.of(here, there, "Now", "At 0:42").rows().stream()
         .map(row ->
             switch (row) {
               case Row.Text words -> words.text();

@@ -125,7 +125,7 @@ class CartInspectionTest {
   void comparisonViewListsCartsThatDifferAlthoughTheirVersionsAreEqual() {
     var story = CONFLICT + " n1>n2";
     var section =
-        TwinSection.of(
+        ComparisonSection.of(
             play(Rule.LWW, story).snapshot(), play(Rule.OR_SET, story).snapshot(), "a", "b");
 
     assertThat(texts(section))

@@ -34,6 +34,7 @@ class CrashedInspectionTest {
     var here = Story.of(Rule.PN, "n1").click("n1", 1).crash("n1").spread(1).latest();
     var there = Story.of(Rule.PN, "n1").crash("n1").spread(1).latest();
 
-    assertThat(TwinSection.of(here, there, "", "")).isEqualTo(TwinSection.of(there, there, "", ""));
+    assertThat(ComparisonSection.of(here, there, "", ""))
+        .isEqualTo(ComparisonSection.of(there, there, "", ""));
   }
 }

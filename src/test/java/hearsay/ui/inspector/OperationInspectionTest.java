@@ -7,7 +7,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.spread.FrameHistory;
 import hearsay.story.Stories;
 import hearsay.ui.inspector.content.Inspection;
@@ -68,7 +68,7 @@ class OperationInspectionTest {
   @Tag("long")
   void everyEventAndMessageOfARecordingCanBeInspected(String name, String key) throws Exception {
     var sample = Path.of("src/test/resources/hearsay/released/format-10", name + ".hearsay");
-    var journal = SessionFile.read(sample, _ -> {}).journal();
+    var journal = RecordingFile.read(sample, _ -> {}).journal();
     var context = context(journal);
 
     var all = messages(journal);

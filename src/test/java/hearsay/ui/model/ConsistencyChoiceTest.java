@@ -7,7 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
 import hearsay.run.StepTargets;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -52,7 +52,7 @@ class ConsistencyChoiceTest {
 
   @Test
   void comparedLevelsCannotBeChanged() {
-    var other = compareWith(TwinVariant.of(Consistency.MAJORITY));
+    var other = compareWith(ComparisonVariant.of(Consistency.MAJORITY));
     choose(WRITE_TWO);
 
     assertThat(lab.caption().text()).isEqualTo(Texts.of(StepTargets.class).get("sides.setting"));
@@ -63,7 +63,7 @@ class ConsistencyChoiceTest {
   @Test
   void comparisonWithAVersionedCounterDiffersOnlyInCounterType() {
     choose(Consistency.MAJORITY);
-    compareWith(TwinVariant.of(Rule.VERSIONED));
+    compareWith(ComparisonVariant.of(Rule.VERSIONED));
 
     assertThat(model.cluster().consistency()).isEqualTo(Consistency.EVENTUAL);
   }
@@ -73,9 +73,9 @@ class ConsistencyChoiceTest {
     lab.pulse();
   }
 
-  private LabViewModel compareWith(TwinVariant variant) {
+  private LabViewModel compareWith(ComparisonVariant variant) {
     model.choice().askFor(variant);
-    lab.until(() -> model.twin().shownProperty().get() != null);
-    return Objects.requireNonNull(model.twin().shownProperty().get());
+    lab.until(() -> model.comparison().shownProperty().get() != null);
+    return Objects.requireNonNull(model.comparison().shownProperty().get());
   }
 }

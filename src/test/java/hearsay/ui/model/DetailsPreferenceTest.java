@@ -37,7 +37,7 @@ class DetailsPreferenceTest {
         Files.writeString(
             directory.resolve("a.jsonl"), "{\"time\":0,\"node\":\"a\",\"event\":\"tick\"}");
     try (var lab = new PulsedLab()) {
-      var sessions = lab.model().sessions();
+      var sessions = lab.model().recordings();
       var level = lab.model().appearance().levelProperty();
       sessions.open(trace);
       lab.until(() -> lab.now().isTraced());

@@ -16,7 +16,7 @@ import hearsay.teach.lesson.grade.SavedProgress;
 import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.lesson.vote.ClassVote;
 import hearsay.teach.practice.Difficulty;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.ui.model.lesson.Attempts.KeptFile;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.StudyPlan.Next;
@@ -120,7 +120,7 @@ class KeptAnswersTest {
 
   private void watch() {
     var lab = played.lab();
-    model.study().practice().open(Topic.VECTOR, Difficulty.EASY, "1", 1);
+    model.study().practice().open(PracticeTopic.VECTOR, Difficulty.EASY, "1", 1);
     lab.pulse();
     model.study().practice().watch();
     lab.pulse();
@@ -170,7 +170,7 @@ class KeptAnswersTest {
         named("story", it -> TypedStory.open(it, "n1+1")),
         named("new cluster", it -> it.choice().startDefault()),
         named("rule", it -> it.choice().startOver(Rule.OR_SET)),
-        named("comparison", it -> it.choice().askFor(it.twin().variants().getFirst())));
+        named("comparison", it -> it.choice().askFor(it.comparison().variants().getFirst())));
   }
 
   @ParameterizedTest

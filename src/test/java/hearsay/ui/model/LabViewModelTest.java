@@ -193,8 +193,8 @@ class LabViewModelTest {
     viewModel.choice().shape().setNodes(17);
     lab.until(() -> lab.caption().text().equals(LAB.text("nodes.joined", 14, "")));
 
-    assertThat(viewModel.twin().variants())
-        .map(viewModel.twin()::label)
+    assertThat(viewModel.comparison().variants())
+        .map(viewModel.comparison()::label)
         .contains(LAB.text("difference.fanout", 1));
   }
 

@@ -7,7 +7,7 @@ import hearsay.Sweep;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.LocalizedText;
@@ -99,9 +99,9 @@ class LessonHintsTest {
 
   /// @param leftToRight node numbers in their order on the screen
   private static void playByHints(Lesson lesson, String leftToRight) throws IOException {
-    var places = new HashMap<String, Session.Position>();
+    var places = new HashMap<String, Recording.Position>();
     for (int i = 0; i < leftToRight.length(); i++) {
-      places.put("n" + leftToRight.charAt(i), new Session.Position(i / 10.0, 0));
+      places.put("n" + leftToRight.charAt(i), new Recording.Position(i / 10.0, 0));
     }
     try (var user = new LessonDriver(lesson)) {
       user.model.partitions().setPositionSource(() -> places);

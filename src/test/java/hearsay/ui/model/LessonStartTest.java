@@ -6,7 +6,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.lesson.Lessons.View;
@@ -69,7 +69,7 @@ class LessonStartTest {
     try (var lab = new PulsedLab()) {
       var running = lab.model().timeline().journal();
       var journal = Journal.recorded(running.base(), running.read(0, Integer.MAX_VALUE));
-      lab.model().sessions().show(new Session(journal, List.of(), Map.of(), 0), "yesterday");
+      lab.model().recordings().show(new Recording(journal, List.of(), Map.of(), 0), "yesterday");
       lab.pulse();
 
       lab.model().lessons().opener().start(RING);

@@ -36,7 +36,7 @@ class LessonWhatIfTest {
       user.until(() -> user.lessons.comparison().shownProperty().get() != null);
       user.lab.pulse();
 
-      var whatIf = user.model.twin().shownProperty().get().snapshotProperty().get();
+      var whatIf = user.model.comparison().shownProperty().get().snapshotProperty().get();
       assertThat(whatIf.operations().value()).isEqualTo(user.lab.now().operations().value());
       assertThat(Expression.parse(expected).holds(new Snapshots(whatIf, Map.of()))).isTrue();
     }

@@ -9,7 +9,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -24,8 +24,8 @@ class MessagesAfterBackTest {
         ClusterSettings.of(3).withHost(new MemoryHost()).withHopNanos(Pace.LECTURE_HOP_NANOS);
     try (var lab = new PulsedLab(settings)) {
       var main = lab.model();
-      main.choice().askFor(TwinVariant.of(Rule.VERSIONED));
-      lab.until(() -> main.twin().shownProperty().get() != null);
+      main.choice().askFor(ComparisonVariant.of(Rule.VERSIONED));
+      lab.until(() -> main.comparison().shownProperty().get() != null);
       main.operations().operate("n1", 1);
       lab.until(() -> updates(main).size() == 2 && updates(other(main)).size() == 2);
       var own = updates(main);
@@ -43,7 +43,7 @@ class MessagesAfterBackTest {
   }
 
   private static LabViewModel other(LabViewModel main) {
-    return Objects.requireNonNull(main.twin().shownProperty().get());
+    return Objects.requireNonNull(main.comparison().shownProperty().get());
   }
 
   /// Returns the messages in flight that carry an update.

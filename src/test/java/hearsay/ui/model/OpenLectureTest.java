@@ -62,7 +62,7 @@ class OpenLectureTest {
       assertThat(
               model.choice().setup().withHost(expected.host()).withDiscovery(expected.discovery()))
           .isEqualTo(expected);
-      assertThat(model.twin().engine()).isEmpty();
+      assertThat(model.comparison().engine()).isEmpty();
       assertThat(model.lessons().viewProperty().get()).isInstanceOf(Lessons.View.Closed.class);
       assertThat(model.modes().get()).isEqualTo(new WindowMode.Presenting());
       assertThat(model.appearance().stageProperty().get()).isEqualTo(StageView.GRAPH);
@@ -77,8 +77,8 @@ class OpenLectureTest {
     var model = lab.model();
     switch (use) {
       case COMPARISON -> {
-        model.choice().askFor(model.twin().variants().getFirst());
-        lab.until(() -> model.twin().engine().isPresent());
+        model.choice().askFor(model.comparison().variants().getFirst());
+        lab.until(() -> model.comparison().engine().isPresent());
       }
       case LESSON -> {
         model.lessons().opener().resume("cant-have-it-all");
@@ -98,7 +98,7 @@ class OpenLectureTest {
         model.pace().togglePause();
         lab.until(() -> lab.now().isPaused());
       }
-      case RECORDING -> model.sessions().show(model.sessions().current(), "earlier");
+      case RECORDING -> model.recordings().show(model.recordings().current(), "earlier");
       case TREE_SETTINGS ->
           model.choice().gossip().changeTree(_ -> new GossipSettings(1, 10_000, 1));
       case DIAGRAM -> model.appearance().stageProperty().set(StageView.DIAGRAM);

@@ -8,8 +8,8 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.selection.Measure;
@@ -59,7 +59,7 @@ class PracticePlaybackTest {
   @ParameterizedTest
   @EnumSource
   @Tag("long")
-  void diagramEndsWithTheEventOfTheMistake(Topic topic) throws IOException {
+  void diagramEndsWithTheEventOfTheMistake(PracticeTopic topic) throws IOException {
     var handout = Handout.of(Problem.of(topic, Difficulty.MEDIUM, "1"));
     var boxes = handout.exercise().boxes();
     for (int wrong = 0; wrong < boxes.size(); wrong++) {
@@ -107,11 +107,11 @@ class PracticePlaybackTest {
   @Test
   void withoutAMistakeItStartsAtTheBeginningAndLeadsBackToTheList() throws IOException {
     model.lessons().choose();
-    practice.open(Handout.of(Problem.of(Topic.LAMPORT, Difficulty.EASY, "1")));
+    practice.open(Handout.of(Problem.of(PracticeTopic.LAMPORT, Difficulty.EASY, "1")));
     practice.check();
     practice.watch();
     assertThat(taken()).isZero();
-    model.sessions().close();
+    model.recordings().close();
     lab.pulse();
     assertThat(model.modes().get().isSolving()).isTrue();
     practice.close();

@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
@@ -19,14 +19,14 @@ class QuitTest {
   private final Semaphore disk = new Semaphore(0);
   private final AtomicInteger quits = new AtomicInteger();
   private PulsedLab lab;
-  private Sessions sessions;
+  private Recordings sessions;
 
   @TempDir private Path directory;
 
   @BeforeEach
   void beginToWrite() throws IOException {
     lab = new PulsedLab();
-    sessions = lab.model().sessions();
+    sessions = lab.model().recordings();
     sessions.export(
         directory.resolve("slow.csv"),
         progress -> {

@@ -9,7 +9,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.event.GossipSettings;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.teach.lesson.record.Rerun;
@@ -63,11 +63,11 @@ class ResumedRunTest {
     try (var lab = new PulsedLab(ClusterSettings.of(2))) {
       var file = directory.resolve("tuned.hearsay");
       resume(lab, 300);
-      SessionFile.write(file, lab.model().sessions().current(), _ -> {});
+      RecordingFile.write(file, lab.model().recordings().current(), _ -> {});
       resume(lab, 400);
-      var session = SessionFile.read(file, _ -> {});
+      var session = RecordingFile.read(file, _ -> {});
       var saved = session.journal();
-      lab.model().sessions().show(session, "tuned");
+      lab.model().recordings().show(session, "tuned");
 
       incrementAt(lab, saved.end(), 1);
 
@@ -82,7 +82,7 @@ class ResumedRunTest {
     try (var lab = new PulsedLab(ClusterSettings.of(1))) {
       var schedule = Counterexample.ofVersioned().orElseThrow().schedule();
       var run = Journal.recorded(ClusterSnapshot.EMPTY, Simulation.demonstrate(schedule));
-      lab.model().sessions().showEnd(() -> LAB.text("rule.versioned"), run, List.of());
+      lab.model().recordings().showEnd(() -> LAB.text("rule.versioned"), run, List.of());
       lab.until(() -> lab.model().timeline().isRecording());
 
       incrementAt(lab, lab.model().timeline().run().steps().getFirst().begin(), 1);
@@ -90,7 +90,7 @@ class ResumedRunTest {
       lab.model().steps().back();
       lab.pulse();
 
-      assertThat(lab.model().sessions().recordingProperty().get())
+      assertThat(lab.model().recordings().recordingProperty().get())
           .isEqualTo(LAB.text("rule.versioned"));
     }
   }
@@ -99,12 +99,12 @@ class ResumedRunTest {
   void aContinuedRunCanBecomeALessonButOneWithABugSaysWhyNot() throws IOException {
     try (var lab = new PulsedLab(ClusterSettings.of(1))) {
       resume(lab, 300);
-      assertThat(lab.model().sessions().canSaveAsLesson()).isTrue();
+      assertThat(lab.model().recordings().canSaveAsLesson()).isTrue();
 
       lab.model().choice().askFor(InjectedBug.ADDITION);
       lab.pulse();
 
-      assertThat(lab.model().sessions().canSaveAsLesson()).isFalse();
+      assertThat(lab.model().recordings().canSaveAsLesson()).isFalse();
       assertThat(lab.caption().text()).contains(LESSON_RECORD.text("record.broken"));
     }
   }

@@ -3,7 +3,7 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.grade.LessonStamp;
 import hearsay.teach.lesson.grade.StudentSeed;
@@ -27,17 +27,17 @@ class StudentVariantTest {
               LabOptions.Setup.of(null, null, null, seed),
               LabOptions.Network.LOCAL,
               new LabOptions.Source(null, first, null, null))
-          .beginLesson(lab.model().lessons(), lab.model().sessions());
+          .beginLesson(lab.model().lessons(), lab.model().recordings());
       var saved = new ArrayList<Path>();
       var view = lab.model().lessons().viewProperty();
 
       lab.until(() -> view.get() instanceof Lessons.View.Playing);
-      lab.model().sessions().save(directory.resolve("upload"), saved::add);
+      lab.model().recordings().save(directory.resolve("upload"), saved::add);
       lab.until(() -> !saved.isEmpty());
 
-      assertThat(StudentSeed.labelOf(SessionFile.read(saved.getFirst(), _ -> {})))
+      assertThat(StudentSeed.labelOf(RecordingFile.read(saved.getFirst(), _ -> {})))
           .isEqualTo("Işık");
-      assertThat(LessonStamp.in(SessionFile.read(saved.getFirst(), _ -> {})))
+      assertThat(LessonStamp.in(RecordingFile.read(saved.getFirst(), _ -> {})))
           .contains(LessonStamp.of(lesson, seed));
     }
   }

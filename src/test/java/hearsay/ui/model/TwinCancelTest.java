@@ -3,7 +3,7 @@ package hearsay.ui.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Topology;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -13,13 +13,13 @@ class TwinCancelTest {
     try (var lab = new PulsedLab()) {
       var model = lab.model();
       var old = model.cluster();
-      model.choice().askFor(TwinVariant.of(Topology.STAR));
+      model.choice().askFor(ComparisonVariant.of(Topology.STAR));
 
-      model.twin().end();
+      model.comparison().end();
       lab.pulse();
 
       assertThat(model.cluster()).isNotSameAs(old);
-      assertThat(model.twin().shownProperty().get()).isNull();
+      assertThat(model.comparison().shownProperty().get()).isNull();
     }
   }
 }

@@ -17,7 +17,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.run.StepTargets;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.Objects;
@@ -42,9 +42,9 @@ class TwinTest {
   void start() throws IOException {
     lab = new PulsedLab(new ClusterSettings(4, Rule.PN, Topology.RING, 0, 1));
     ring = lab.model();
-    ring.choice().askFor(TwinVariant.of(Topology.STAR));
-    lab.until(() -> ring.twin().shownProperty().get() != null);
-    star = Objects.requireNonNull(ring.twin().shownProperty().get());
+    ring.choice().askFor(ComparisonVariant.of(Topology.STAR));
+    lab.until(() -> ring.comparison().shownProperty().get() != null);
+    star = Objects.requireNonNull(ring.comparison().shownProperty().get());
   }
 
   @AfterEach
@@ -54,9 +54,9 @@ class TwinTest {
 
   @Test
   void aMistakeThatNeedsALogGivesBothSidesOne() {
-    ring.choice().askFor(TwinVariant.of(InjectedBug.EARLY_ACK));
+    ring.choice().askFor(ComparisonVariant.of(InjectedBug.EARLY_ACK));
 
-    lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
+    lab.until(() -> ring.comparison().shownProperty().get() != star && !ring.isBusy());
 
     assertThat(ring.cluster().settings().isLogged()).isTrue();
     assertThat(ring.cluster().settings().bug()).isEqualTo(InjectedBug.NONE);
@@ -64,8 +64,8 @@ class TwinTest {
 
   @Test
   void aTwinEndsWhenTheFirstStartsOverAsItsLike() {
-    ring.choice().askFor(TwinVariant.of(Rule.VERSIONED));
-    lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
+    ring.choice().askFor(ComparisonVariant.of(Rule.VERSIONED));
+    lab.until(() -> ring.comparison().shownProperty().get() != star && !ring.isBusy());
 
     ring.choice().askFor(Rule.VERSIONED);
     assertThat(ring.gate().confirmation().questionProperty().get())
@@ -73,17 +73,17 @@ class TwinTest {
     ring.gate().confirmation().confirm();
 
     lab.until(() -> ring.choice().ruleProperty().get() == Rule.VERSIONED && !ring.isBusy());
-    assertThat(ring.twin().shownProperty().get()).isNull();
+    assertThat(ring.comparison().shownProperty().get()).isNull();
   }
 
   @Test
   void aRunningTwinEndsOnlyIfSomebodySaysSo() {
-    ring.choice().askToEndTwin();
-    assertThat(ring.twin().shownProperty().get()).isNotNull();
+    ring.choice().askToEndComparison();
+    assertThat(ring.comparison().shownProperty().get()).isNotNull();
 
     ring.gate().confirmation().confirm();
 
-    assertThat(ring.twin().shownProperty().get()).isNull();
+    assertThat(ring.comparison().shownProperty().get()).isNull();
   }
 
   @Test
@@ -92,7 +92,7 @@ class TwinTest {
     var journal = new WeakReference<>(star.cluster().journal());
     star = null;
 
-    ring.twin().end();
+    ring.comparison().end();
 
     lab.until(() -> {
       System.gc();
@@ -102,12 +102,12 @@ class TwinTest {
 
   @Test
   void afterRewiringTheOldTopologyIsOfferedAndNotThePresentOne() {
-    ring.twin().end();
+    ring.comparison().end();
     ring.choice().shape().setTopology(Topology.MESH);
     lab.until(() -> !ring.isBusy());
 
-    assertThat(ring.twin().variants())
-        .map(ring.twin()::label)
+    assertThat(ring.comparison().variants())
+        .map(ring.comparison()::label)
         .contains(LAB.text("topology.ring"))
         .doesNotContain(LAB.text("topology.mesh"));
   }
@@ -160,11 +160,11 @@ class TwinTest {
   void aPartitionIsPreviewedOnTheLinksThatTheOtherHas() {
     lab.pulse();
 
-    ring.twin().preview(ring.partitions().halves().cut());
+    ring.comparison().preview(ring.partitions().halves().cut());
     assertThat(star.links().previewProperty().get())
         .isEqualTo(bothWays(OF_STAR, new Link("n1", "n4")));
 
-    ring.twin().preview(null);
+    ring.comparison().preview(null);
     assertThat(star.links().previewProperty().get()).isEmpty();
   }
 
@@ -179,7 +179,7 @@ class TwinTest {
     assertThat(of(ring).topology()).isEqualTo(Topology.RING.text());
     assertThat(of(star).topology()).isEqualTo(Topology.STAR.text());
 
-    ring.twin().end();
+    ring.comparison().end();
     ring.choice().shape().setTopology(Topology.MESH);
     lab.pulse();
 
@@ -282,7 +282,7 @@ class TwinTest {
   void aTwinThatDiffersInItsLogMakesTheSameMistake() {
     var adding = ClusterSettings.of(3).withBug(InjectedBug.ADDITION);
     var log =
-        TwinVariant.offers(adding, 3).stream()
+        ComparisonVariant.offers(adding, 3).stream()
             .filter(offer -> offer.text(adding).equals(LAB.text("difference.log")))
             .findFirst()
             .orElseThrow();
@@ -296,7 +296,7 @@ class TwinTest {
     var sums = ClusterSettings.of(3).withLog(true).withBug(InjectedBug.SUMS);
 
     assertThat(sums.isLogged()).isFalse();
-    assertThat(TwinVariant.offers(sums, 3))
+    assertThat(ComparisonVariant.offers(sums, 3))
         .map(offer -> offer.text(sums))
         .noneMatch(words ->
             words.equals(LAB.text("difference.log"))
@@ -305,8 +305,8 @@ class TwinTest {
 
   @Test
   void nobodyIsAskedToStartOverForALogThatTheTwinsMistakeForbids() {
-    ring.choice().askFor(TwinVariant.of(InjectedBug.AMNESIA));
-    lab.until(() -> ring.twin().shownProperty().get() != star && !ring.isBusy());
+    ring.choice().askFor(ComparisonVariant.of(InjectedBug.AMNESIA));
+    lab.until(() -> ring.comparison().shownProperty().get() != star && !ring.isBusy());
 
     ring.choice().askForLog(true);
 

@@ -13,7 +13,7 @@ import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.Problem;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.play.Phase;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.work.Entry.Dated;
@@ -237,7 +237,7 @@ class TwoWindowsTest {
   private void practise(Window window) {
     var practice = window.model.study().practice();
     window.lessons.close();
-    practice.open(Topic.LAMPORT);
+    practice.open(PracticeTopic.LAMPORT);
     practice.another();
     window.lab.until(() -> practice.attemptProperty().get() != null);
     var answer = "answer " + answers++ + ";";

@@ -262,7 +262,7 @@ class BackAndNextOnScreenTest {
     var model = lab.viewModel();
     lab.run(() ->
         new FileMenu(
-                model.sessions(),
+                model.recordings(),
                 model.storyFiles(),
                 model.lessons(),
                 model.progressFiles(),

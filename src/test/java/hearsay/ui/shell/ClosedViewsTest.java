@@ -3,7 +3,7 @@ package hearsay.ui.shell;
 import hearsay.journal.event.Topology;
 import hearsay.ui.ClosedViews;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.menu.ScaleWindow;
 import java.util.List;
@@ -35,7 +35,7 @@ class ClosedViewsTest {
   void scaleWindowIsCollected() {
     var model = lab.viewModel();
     lab.run(() ->
-        new ScaleWindow(model.pulses(), model.appearance(), model.sessions(), null, lab.stage())
+        new ScaleWindow(model.pulses(), model.appearance(), model.recordings(), null, lab.stage())
             .open());
     watch("#scalePane");
 
@@ -48,16 +48,16 @@ class ClosedViewsTest {
   void comparisonIsCollectedAfterItWasInspected() {
     var model = lab.viewModel();
     lab.run(() -> model.appearance().levelProperty().set(DetailLevel.EXPLORE));
-    lab.run(() -> model.choice().askFor(TwinVariant.of(Topology.STAR)));
+    lab.run(() -> model.choice().askFor(ComparisonVariant.of(Topology.STAR)));
     watch("#twin");
     lab.run(() -> {
-      var twin = model.twin().shownProperty().get();
+      var twin = model.comparison().shownProperty().get();
       views.watch("view model", twin);
       twin.selection().selectedNodeProperty().set("n1");
     });
     lab.until(() -> lab.isShown("#inspectedSide"));
 
-    lab.run(model.twin()::end);
+    lab.run(model.comparison()::end);
 
     views.assertAllCollected();
   }

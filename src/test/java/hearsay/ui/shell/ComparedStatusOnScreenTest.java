@@ -6,7 +6,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Region;
@@ -24,7 +24,7 @@ class ComparedStatusOnScreenTest {
 
   @BeforeEach
   void compare() {
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.run(() -> lab.viewModel().choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
 
     lab.until(() -> lab.isShown("#twin #words"));
   }
@@ -42,7 +42,7 @@ class ComparedStatusOnScreenTest {
     assertThat(lab.onFx(() -> label("#twinHere").getGraphic() == null)).isTrue();
     assertThat(lab.onFx(() -> label("#twinThere").getGraphic() == null)).isTrue();
 
-    lab.run(() -> lab.viewModel().twin().end());
+    lab.run(() -> lab.viewModel().comparison().end());
     lab.until(() -> lab.isShown("#cost"));
   }
 

@@ -7,7 +7,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.setup.TwinVariant.OtherEngine;
+import hearsay.ui.model.setup.ComparisonVariant.OtherEngine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +29,7 @@ class EngineOnScreenTest {
     var engine = TinyEngine.in(directory);
     assertThat(lab.isShown("#pause")).isTrue();
     lab.run(() -> {
-      var twin = lab.viewModel().twin();
+      var twin = lab.viewModel().comparison();
       twin.setOtherEngines(List.of(new OtherEngine("Tiny 1", engine)));
       lab.viewModel().choice().askFor(twin.variants().getLast());
     });
@@ -43,10 +43,18 @@ class EngineOnScreenTest {
 
     lab.run(() -> lab.viewModel().operations().operate("n1", 3));
     lab.until(() ->
-        lab.viewModel().twin().shownProperty().get().snapshotProperty().get().running().stream()
+        lab
+            .viewModel()
+            .comparison()
+            .shownProperty()
+            .get()
+            .snapshotProperty()
+            .get()
+            .running()
+            .stream()
             .allMatch(node -> node.shownValue().intValueExact() == 3));
 
-    lab.run(() -> lab.viewModel().twin().end());
+    lab.run(() -> lab.viewModel().comparison().end());
     lab.until(() -> !lab.node("#pause").isDisabled());
   }
 }

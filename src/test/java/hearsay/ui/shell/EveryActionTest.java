@@ -65,7 +65,7 @@ class EveryActionTest {
       }
       lab.run(lab.viewModel().gate().confirmation()::dismiss);
       lab.run(lab.viewModel().timeline()::backToLive);
-      lab.run(lab.viewModel().twin()::end);
+      lab.run(lab.viewModel().comparison()::end);
       if (isReplaced || isChanged(cluster)) {
         cluster = prepare();
       }
@@ -107,7 +107,7 @@ class EveryActionTest {
   }
 
   private boolean isRestoredByBack() {
-    if (lab.onFx(lab.viewModel().twin()::isRunning)) {
+    if (lab.onFx(lab.viewModel().comparison()::isRunning)) {
       int replayed = lab.onFx(() -> lab.viewModel().timeline().run().steps().size());
       for (int step = 0; step < replayed; step++) {
         lab.run(lab.viewModel().steps()::back);
@@ -137,7 +137,7 @@ class EveryActionTest {
     lab.until(() -> {
       var wasBusy = model.isBusy();
       model.pulse(System.nanoTime());
-      return !wasBusy && model.sessions().progressProperty().get().isEmpty();
+      return !wasBusy && model.recordings().progressProperty().get().isEmpty();
     });
   }
 

@@ -8,7 +8,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.Clipped;
 import hearsay.ui.model.format.CurrentLanguage;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.util.List;
 import java.util.Locale;
 import javafx.scene.control.Label;
@@ -36,7 +36,7 @@ class MessageBarOnScreenTest {
     });
     lab.until(() -> lab.now().rule() == Rule.LWW && !model.isBusy());
     if (isCompared) {
-      lab.run(() -> model.choice().askFor(TwinVariant.of(Rule.OR_SET)));
+      lab.run(() -> model.choice().askFor(ComparisonVariant.of(Rule.OR_SET)));
       lab.until(() -> lab.isShown("#twin") && !model.isBusy());
     }
     lab.until(() -> lab.stage().getScene().getWidth() == width);

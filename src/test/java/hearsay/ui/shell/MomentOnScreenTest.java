@@ -8,8 +8,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RandomStory;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.LabViewModel;
@@ -40,9 +40,9 @@ class MomentOnScreenTest {
   private static LabViewModel open() throws IOException {
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries());
     var file = directory.resolve("lesson.hearsay");
-    SessionFile.write(file, new Session(journal, List.of(), Map.of(), 0), part -> {});
+    RecordingFile.write(file, new Recording(journal, List.of(), Map.of(), 0), part -> {});
     var moment = new Moment(PointInTime.parse("#40"), "n2", "the update is lost here");
-    var session = new LabOptions.FirstSession(file, moment);
+    var session = new LabOptions.FirstRecording(file, moment);
     return StartedLab.viewModel(
         LabOptions.of(
             LabOptions.Setup.SAVED,

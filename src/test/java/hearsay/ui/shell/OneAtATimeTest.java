@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
@@ -60,8 +60,8 @@ class OneAtATimeTest {
 
     lab.run(() -> {
       var journal = lab.viewModel().timeline().journal();
-      var session = new Session(journal, List.of(), Map.of(), 0);
-      lab.viewModel().sessions().show(session, "lesson.hearsay");
+      var session = new Recording(journal, List.of(), Map.of(), 0);
+      lab.viewModel().recordings().show(session, "lesson.hearsay");
     });
 
     lab.until(() -> lab.isShown("#pastBanner") && !lab.isShown("#lessonPane"));

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Pair;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Slip;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.work.SavedProblem;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Practice and the boxes of lessons, as a student uses them with the keyboard.
 @Tag("long")
 class PracticeOnScreenTest {
-  private static final Problem PROBLEM = Problem.of(Topic.LAMPORT, Difficulty.EASY, "1");
+  private static final Problem PROBLEM = Problem.of(PracticeTopic.LAMPORT, Difficulty.EASY, "1");
   private static final List<String> ANSWERS = PROBLEM.answers().stream().map(Value::text).toList();
 
   @RegisterExtension private final LabOnScreen lab = new LabOnScreen().on(Desktop::ofSystem);
@@ -38,7 +38,7 @@ class PracticeOnScreenTest {
   }
 
   private void open() {
-    lab.run(() -> practice().open(Topic.LAMPORT, Difficulty.EASY, "1", 1));
+    lab.run(() -> practice().open(PracticeTopic.LAMPORT, Difficulty.EASY, "1", 1));
     untilFocused("#box-1");
   }
 
@@ -92,7 +92,7 @@ class PracticeOnScreenTest {
     lab.run(() -> ((TextField) lab.node("#box-2")).clear());
     enter(ANSWERS.subList(1, ANSWERS.size()));
     untilFocused("#practice-continue");
-    assertThat(lab.onFx(() -> practice().solved(Topic.LAMPORT))).isZero();
+    assertThat(lab.onFx(() -> practice().solved(PracticeTopic.LAMPORT))).isZero();
   }
 
   @Test
@@ -100,10 +100,10 @@ class PracticeOnScreenTest {
     open();
     lab.robot().write("7");
 
-    lab.run(() -> practice().open(Topic.MERGE));
+    lab.run(() -> practice().open(PracticeTopic.MERGE));
     untilFocused("#box-1");
     assertThat(typed("#box-1")).isEmpty();
-    lab.run(() -> practice().open(Topic.LAMPORT));
+    lab.run(() -> practice().open(PracticeTopic.LAMPORT));
 
     untilFocused("#box-2");
     assertThat(typed("#box-1")).isEqualTo("7");
@@ -125,7 +125,7 @@ class PracticeOnScreenTest {
     untilFocused("#box-1");
     lab.robot().write("7");
     assertThat(lab.onFx(() -> practice().attemptProperty().get().handout().problem()))
-        .isEqualTo(Problem.of(Topic.FIFO, Difficulty.EASY, "exam-2"));
+        .isEqualTo(Problem.of(PracticeTopic.FIFO, Difficulty.EASY, "exam-2"));
     assertThat(lab.onFx(work::get).problems())
         .map(it -> it.seed() + ": " + it.answers().getFirst() + ", " + it.isHelped())
         .startsWith("exam-2: 7, false", "Ayşe: 1 0 0, true");
@@ -133,8 +133,8 @@ class PracticeOnScreenTest {
 
   @Test
   void vectorProblemIsSolvedOnlyWithItsPairs() {
-    var problem = Problem.of(Topic.VECTOR, Difficulty.EASY, "1");
-    lab.run(() -> practice().open(Topic.VECTOR, Difficulty.EASY, "1", 1));
+    var problem = Problem.of(PracticeTopic.VECTOR, Difficulty.EASY, "1");
+    lab.run(() -> practice().open(PracticeTopic.VECTOR, Difficulty.EASY, "1", 1));
     untilFocused("#box-1");
 
     assertThat(lab.isShown("#pair-1")).isFalse();
@@ -143,13 +143,13 @@ class PracticeOnScreenTest {
 
     for (int pair = 0; pair < 3; pair++) {
       untilFocused("#pair-" + (pair + 1) + "-before");
-      assertThat(lab.onFx(() -> practice().solved(Topic.VECTOR))).isZero();
+      assertThat(lab.onFx(() -> practice().solved(PracticeTopic.VECTOR))).isZero();
       int place = List.of(Pair.Order.values()).indexOf(problem.pairs().get(pair).answer());
       lab.robot().type(KeyCode.RIGHT, place).type(KeyCode.ENTER);
     }
     untilFocused("#practice-continue");
     assertThat(lab.isShown("#pair-3:right")).isTrue();
-    assertThat(lab.onFx(() -> practice().solved(Topic.VECTOR))).isOne();
+    assertThat(lab.onFx(() -> practice().solved(PracticeTopic.VECTOR))).isOne();
   }
 
   @Test

@@ -13,7 +13,7 @@ import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.SettingsFile;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import hearsay.ui.model.steps.Steps;
 import java.nio.file.Path;
 import java.util.Set;
@@ -227,7 +227,7 @@ class PresenterTest {
     var choice = lab.viewModel().choice();
     makeSmallest();
     lab.click("#projector");
-    lab.run(() -> choice.askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.run(() -> choice.askFor(ComparisonVariant.of(Rule.VERSIONED)));
 
     lab.until(() -> lab.isShown("#twin"));
 

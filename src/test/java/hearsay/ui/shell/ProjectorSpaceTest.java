@@ -7,7 +7,7 @@ import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.CartNames;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.util.Set;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
@@ -129,7 +129,7 @@ class ProjectorSpaceTest {
 
   private void compareCarts() {
     startCarts(Rule.LWW);
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.OR_SET)));
+    lab.run(() -> lab.viewModel().choice().askFor(ComparisonVariant.of(Rule.OR_SET)));
     lab.until(() -> lab.isShown("#twin") && !lab.viewModel().isBusy());
   }
 

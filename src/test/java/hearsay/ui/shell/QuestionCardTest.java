@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.message.Confirmation;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import hearsay.ui.shell.help.CommandPalette;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -105,7 +105,7 @@ class QuestionCardTest {
 
   @Test
   void practiceStaysOpenBehindTheCardEvenIfEscapeIsHeld() {
-    lab.run(() -> lab.viewModel().study().practice().open(Topic.values()[0]));
+    lab.run(() -> lab.viewModel().study().practice().open(PracticeTopic.values()[0]));
     lab.until(() -> lab.isShown("#practice-check") && !lab.node("#practice-check").isDisabled());
     var before = lab.onFx(this::focusOwner);
     ask();
@@ -190,9 +190,9 @@ class QuestionCardTest {
 
   @Test
   void theOtherHalfOfAComparisonAsksWithTheSameCard() {
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.run(() -> lab.viewModel().choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     lab.until(() -> lab.isShown("#twin"));
-    var other = lab.onFx(lab.viewModel().twin().shownProperty()::get);
+    var other = lab.onFx(lab.viewModel().comparison().shownProperty()::get);
 
     lab.run(() -> other.gate().confirmation().ask(FIRST, FIRST, () -> answers.add("other")));
 

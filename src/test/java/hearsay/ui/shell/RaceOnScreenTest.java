@@ -12,7 +12,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.race.RaceResult;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class RaceOnScreenTest {
   @BeforeEach
   void race() {
     lab.run(() -> lab.viewModel().appearance().projectorProperty().set(true));
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(GossipStyle.PULL)));
+    lab.run(() -> lab.viewModel().choice().askFor(ComparisonVariant.of(GossipStyle.PULL)));
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> result().isPresent() && lab.isShown("#captionAction"));
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.RowOrder;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.SettingsFile;
@@ -61,7 +61,7 @@ class ReleasedFilesOnScreenTest {
   void aRowOrderAppliesWhileItsRecordingIsOpenAndIsSavedAgain(@TempDir Path folder)
       throws Exception {
     var stored = new RowOrder(List.of("n2", "n1"), Set.of("n1"), Set.of("n3"));
-    var sessions = lab.viewModel().sessions();
+    var sessions = lab.viewModel().recordings();
     var rowOrder = lab.viewModel().selection().rowOrderProperty();
     lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));
 
@@ -71,7 +71,7 @@ class ReleasedFilesOnScreenTest {
     var saved = new CompletableFuture<Path>();
     lab.run(() -> sessions.save(folder.resolve("again.hearsay"), saved::complete));
     lab.until(saved::isDone);
-    assertThat(SessionLoader.read(saved.get(), _ -> {}).rows()).isEqualTo(stored);
+    assertThat(RecordingLoader.read(saved.get(), _ -> {}).rows()).isEqualTo(stored);
 
     lab.run(sessions::close);
     assertThat(lab.onFx(rowOrder::get)).isEqualTo(RowOrder.DEFAULT);

@@ -80,7 +80,7 @@ class RemoteOnScreenTest {
   void arrowsStepThroughARecordingInFullScreen() throws Exception {
     var session = Stories.record(Rule.PN, STORY);
     var timeline = lab.viewModel().timeline();
-    lab.run(() -> lab.viewModel().sessions().show(session, "story"));
+    lab.run(() -> lab.viewModel().recordings().show(session, "story"));
     lab.until(timeline::isRecording);
     enterFullScreen();
     lab.run(timeline::toStart);

@@ -8,7 +8,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.control.Labeled;
@@ -70,7 +70,7 @@ class StageOnScreenTest {
   void aComparisonShowsTheSameViewAndLabelsOnBothSides() {
     var model = lab.viewModel();
     show(StageView.DIAGRAM);
-    lab.run(() -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.run(() -> model.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     lab.until(() -> lab.isShown("#twin #diagram") && !lab.isShown("#twin #graph"));
 
     lab.run(() -> model.panes().diagramLabelsProperty().set(EventLabels.VECTOR));
@@ -134,7 +134,7 @@ class StageOnScreenTest {
 
   @Test
   void aTraceShowsItsDiagramUntilItCloses() {
-    var sessions = lab.viewModel().sessions();
+    var sessions = lab.viewModel().recordings();
     var trace =
         Path.of("src/test/resources/hearsay/journal/importer/traces/two-phase-commit.jsonl");
 

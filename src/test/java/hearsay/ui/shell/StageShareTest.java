@@ -10,7 +10,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.StageView;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -82,9 +82,9 @@ class StageShareTest {
     assertThat(measure()).as("story").isEqualTo(live);
 
     var saved = new CompletableFuture<Path>();
-    lab.run(() -> model.sessions().save(folder.resolve("run.hearsay"), saved::complete));
+    lab.run(() -> model.recordings().save(folder.resolve("run.hearsay"), saved::complete));
     lab.until(saved::isDone);
-    lab.run(() -> model.sessions().open(saved.join()));
+    lab.run(() -> model.recordings().open(saved.join()));
     lab.until(() -> model.timeline().isRecording() && lab.isShown("#pastBanner"));
     measure();
   }
@@ -104,7 +104,7 @@ class StageShareTest {
   @Test
   void aComparisonLeavesBothStagesTheirShare() {
     var model = lab.viewModel();
-    lab.run(() -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.run(() -> model.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     lab.until(() -> lab.isShown("#twin") && !model.isBusy());
     var live = measure();
 

@@ -18,7 +18,7 @@ class StartedLabTest {
   @Test
   void aRecordingThatCantBeReadOpensTheUsualLabWhichSaysWhy() throws IOException {
     var broken = Files.writeString(directory.resolve("lesson.hearsay"), "garbage");
-    var session = new LabOptions.FirstSession(broken, Moment.ANY);
+    var session = new LabOptions.FirstRecording(broken, Moment.ANY);
     var options =
         LabOptions.of(
             LabOptions.Setup.of(2, null, null, null),

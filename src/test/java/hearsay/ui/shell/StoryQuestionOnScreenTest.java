@@ -8,7 +8,7 @@ import hearsay.base.text.Wording;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,12 +55,18 @@ class StoryQuestionOnScreenTest {
   void theOtherSideOfAComparisonAndThePanesHideItToo() {
     hall.run(() -> {
       open(PARTITION);
-      hall.model().choice().askFor(TwinVariant.of(Rule.VERSIONED));
+      hall.model().choice().askFor(ComparisonVariant.of(Rule.VERSIONED));
       hall.model().appearance().levelProperty().set(DetailLevel.EXPLORE);
       hall.settle();
       double height = hall.bounds("#stage").getHeight();
       checkConcealment(3, TOTAL);
-      assertThat(hall.model().twin().shownProperty().get().presentation().hides(Concealed.STATUS))
+      assertThat(
+              hall.model()
+                  .comparison()
+                  .shownProperty()
+                  .get()
+                  .presentation()
+                  .hides(Concealed.STATUS))
           .isTrue();
       assertThat(hall.bounds("#stage").getHeight()).isEqualTo(height);
     });

@@ -25,7 +25,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -50,16 +50,16 @@ class TwinOnScreenTest {
 
   @BeforeEach
   void startBesidePart0() {
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    lab.run(() -> lab.viewModel().choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     lab.until(() -> lab.isShown("#twin"));
   }
 
-  private LabViewModel twin() {
-    return Objects.requireNonNull(lab.viewModel().twin().shownProperty().get());
+  private LabViewModel comparison() {
+    return Objects.requireNonNull(lab.viewModel().comparison().shownProperty().get());
   }
 
   private ClusterSnapshot there() {
-    return twin().cluster().journal().latest();
+    return comparison().cluster().journal().latest();
   }
 
   private static boolean say(ClusterSnapshot cluster, long value) {
@@ -79,11 +79,11 @@ class TwinOnScreenTest {
     });
     lab.until(() -> there().cutLinks().contains(new Link("n1", "n2")));
     lab.until(() -> there().operations().value().longValueExact() == 2);
-    lab.run(() -> twin().links().healAll());
+    lab.run(() -> comparison().links().healAll());
 
     lab.untilSnapshot(now -> say(now, 2));
     lab.until(() -> say(there(), 1));
-    lab.until(() -> lab.viewModel().twin().differingProperty().get().size() == 5);
+    lab.until(() -> lab.viewModel().comparison().differingProperty().get().size() == 5);
     assertThat(lab.onFx(() -> lab.stage().getScene().getRoot().lookupAll(".card:differs")))
         .hasSize(10);
   }
@@ -91,7 +91,7 @@ class TwinOnScreenTest {
   @Test
   void bothGraphsHaveTheSameRoomThoughOneVerdictTakesMore() {
     lab.run(() -> lab.stage().setWidth(1_281));
-    lab.run(() -> twin().verdict().whyShownProperty().set(true));
+    lab.run(() -> comparison().verdict().whyShownProperty().set(true));
 
     lab.until(() ->
         lab.isShown("#twin #whyPanel")
@@ -106,16 +106,16 @@ class TwinOnScreenTest {
   @Test
   void aLongVerdictMovesNoCard() {
     var graph = lab.onFx(() -> lab.stage().getScene().lookup("#twin .graph"));
-    lab.run(() -> twin().pace().togglePause());
+    lab.run(() -> comparison().pace().togglePause());
     lab.until(() -> there().isPaused() && graph.getLayoutBounds().getHeight() > 0);
     var before = lab.onFx(graph::getLayoutBounds);
 
-    lab.run(() -> twin().operations().operate("n1", 1));
-    lab.run(() -> twin().operations().operate("n2", 1));
+    lab.run(() -> comparison().operations().operate("n1", 1));
+    lab.run(() -> comparison().operations().operate("n2", 1));
     lab.until(() -> there().operations().value().longValueExact() == 2);
-    lab.run(() -> twin().pace().togglePause());
+    lab.run(() -> comparison().pace().togglePause());
     lab.until(() ->
-        twin()
+        comparison()
             .verdict()
             .verdictProperty()
             .get()
@@ -128,7 +128,7 @@ class TwinOnScreenTest {
 
   @Test
   void arrowsStayAmongTheAnswersToAQuestion() {
-    lab.run(() -> lab.viewModel().choice().askToEndTwin());
+    lab.run(() -> lab.viewModel().choice().askToEndComparison());
     lab.until(() -> "keep".equals(lab.stage().getScene().getFocusOwner().getId()));
 
     lab.robot().type(KeyCode.RIGHT, KeyCode.LEFT, KeyCode.LEFT, KeyCode.ENTER);
@@ -156,14 +156,14 @@ class TwinOnScreenTest {
   void startingOverStartsBothAndTheOtherCanBeEnded() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
-    var before = twin();
+    var before = comparison();
 
     lab.run(() -> lab.viewModel().choice().startOver());
-    lab.until(() -> lab.viewModel().twin().shownProperty().get() != before);
+    lab.until(() -> lab.viewModel().comparison().shownProperty().get() != before);
     assertThat(there().rule()).isEqualTo(Rule.VERSIONED);
     lab.until(() -> say(there(), 0));
 
-    lab.run(() -> lab.viewModel().twin().end());
+    lab.run(() -> lab.viewModel().comparison().end());
     lab.until(() -> !lab.isShown("#twinHere"));
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.untilSnapshot(now -> say(now, 1));
@@ -173,7 +173,7 @@ class TwinOnScreenTest {
   void theInspectorTellsOfTheSideOnWhichSomethingWasSelectedLast() {
     lab.run(() -> lab.viewModel().selection().selectedNodeProperty().set("n1"));
 
-    lab.run(() -> twin().selection().selectedNodeProperty().set("n2"));
+    lab.run(() -> comparison().selection().selectedNodeProperty().set("n2"));
 
     lab.until(() -> lab.isShown("#inspectedSide"));
     assertThat(lab.text("#inspectedSide")).isEqualTo(LAB.text("rule.versioned"));
@@ -185,7 +185,7 @@ class TwinOnScreenTest {
     lab.until(() -> lab.text("#inspectorPane .inspector-title").equals("n3"));
     assertThat(lab.isShown("#inspectedSide")).isFalse();
 
-    lab.run(() -> twin().selection().selectedNodeProperty().set("n2"));
+    lab.run(() -> comparison().selection().selectedNodeProperty().set("n2"));
     lab.robot().type(KeyCode.ESCAPE);
     lab.until(() -> !lab.isShown("#inspectedSide"));
   }
@@ -194,20 +194,20 @@ class TwinOnScreenTest {
   void bothGossipOtherwiseAndKeepWhatTheyHold() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
-    var before = twin();
+    var before = comparison();
     var wanted = new GossipSettings(2, 500, 1);
 
     lab.run(() -> lab.viewModel().choice().gossip().changeTree(_ -> wanted));
 
-    lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
-    assertThat(twin().cluster().settings().gossip()).isEqualTo(wanted);
+    lab.until(() -> !before.equals(lab.viewModel().comparison().shownProperty().get()));
+    assertThat(comparison().cluster().settings().gossip()).isEqualTo(wanted);
     assertThat(there().rule()).isEqualTo(Rule.VERSIONED);
     assertThat(say(there(), 1)).isTrue();
   }
 
   @Test
   void whatIsClickedAndCutOnEitherSideWhileBothRestartIsDoneOnBoth() {
-    var before = twin();
+    var before = comparison();
 
     lab.run(() -> {
       lab.viewModel().choice().gossip().changeTree(_ -> new GossipSettings(2, 500, 1));
@@ -216,7 +216,7 @@ class TwinOnScreenTest {
       lab.viewModel().links().isolate("n5");
     });
 
-    lab.until(() -> !before.equals(lab.viewModel().twin().shownProperty().get()));
+    lab.until(() -> !before.equals(lab.viewModel().comparison().shownProperty().get()));
     var cut = new Link("n5", "n1");
     lab.until(() -> there().operations().value().longValueExact() == 3);
     lab.until(() -> there().cutLinks().contains(cut));
@@ -237,7 +237,7 @@ class TwinOnScreenTest {
 
   @Test
   void healAllIsThereForWhatIsCutInTheOtherAlone() {
-    twin().cluster().linkEditor().sever(Set.of(new Link("n1", "n2")));
+    comparison().cluster().linkEditor().sever(Set.of(new Link("n1", "n2")));
 
     lab.until(() -> !lab.node("#healAll").isDisabled());
     lab.click("#healAll");
@@ -251,7 +251,10 @@ class TwinOnScreenTest {
     lab.run(() -> {
       lab.viewModel().appearance().levelProperty().set(DetailLevel.EXPLORE);
       lab.viewModel().panes().rightProperty().set(true);
-      twin().selection().selectionProperty().set(new Selection.Direction(new Link("n2", "n3")));
+      comparison()
+          .selection()
+          .selectionProperty()
+          .set(new Selection.Direction(new Link("n2", "n3")));
     });
     lab.until(() -> lab.isShown("#tab-faults"));
     lab.click("#tab-faults");
@@ -264,8 +267,8 @@ class TwinOnScreenTest {
 
   @Test
   void rewiringIsRefusedWhereTheSidesDifferInTopology() {
-    lab.run(() -> lab.viewModel().twin().end());
-    var twin = lab.viewModel().twin();
+    lab.run(() -> lab.viewModel().comparison().end());
+    var twin = lab.viewModel().comparison();
     var ring =
         lab.onFx(() ->
             twin.variants().stream()
@@ -285,11 +288,11 @@ class TwinOnScreenTest {
 
   @Test
   void aFrameThatIsDroppedHereIsDroppedThere() {
-    lab.run(() -> lab.viewModel().twin().end());
-    lab.run(() -> lab.viewModel().choice().askFor(TwinVariant.of(InjectedBug.SUMS)));
+    lab.run(() -> lab.viewModel().comparison().end());
+    lab.run(() -> lab.viewModel().choice().askFor(ComparisonVariant.of(InjectedBug.SUMS)));
     lab.until(() -> lab.isShown("#twin"));
     var link = new Link("n1", "n2");
-    var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));
+    var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), comparison().cluster()));
     lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) > 0));
     clusters.forEach(cluster -> cluster.time().pause());
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
@@ -322,19 +325,19 @@ class TwinOnScreenTest {
 
     lab.run(() ->
         lab.viewModel()
-            .sessions()
+            .recordings()
             .save(directory.resolve("two"), file -> said.complete(captions.get().text())));
 
     lab.until(said::isDone);
     assertThat(said.join()).matches(LAB.pattern("session.left", ANY));
-    assertThat(lab.onFx(lab.viewModel().sessions()::pictureTitle)).endsWith(LAB.text("rule.pn"));
+    assertThat(lab.onFx(lab.viewModel().recordings()::pictureTitle)).endsWith(LAB.text("rule.pn"));
   }
 
   @Test
   void aRumourThatIsTracedThereIsToldOfInTheInspector() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> say(there(), 1));
-    var journal = twin().cluster().journal();
+    var journal = comparison().cluster().journal();
     var applied =
         journal.read(0, 10_000).stream()
             .filter(entry -> entry.event() instanceof JournalEvent.OperationsApplied)
@@ -342,7 +345,7 @@ class TwinOnScreenTest {
             .orElseThrow();
     lab.run(() -> lab.viewModel().selection().selectedNodeProperty().set("n3"));
 
-    lab.run(() -> twin().selection().trace(applied.position()));
+    lab.run(() -> comparison().selection().trace(applied.position()));
 
     lab.until(() -> lab.isShown(".right-pane .twin-name.other"));
   }
@@ -350,28 +353,29 @@ class TwinOnScreenTest {
   @Test
   void aProcessThatIsStoppedEndsBothClustersWithoutTheWindowsThread() {
     var link = new Link("n1", "n2");
-    var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), twin().cluster()));
+    var clusters = lab.onFx(() -> List.of(lab.viewModel().cluster(), comparison().cluster()));
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
     lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) > 0));
 
     lab.viewModel().close();
 
-    assertThat(twin()).isNotNull();
+    assertThat(comparison()).isNotNull();
     lab.until(() -> clusters.stream().allMatch(cluster -> cluster.openSockets(link) == 0));
   }
 
   @Test
   void bothGoBackInTimeTogetherAndStayWhereTheyAre() {
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-    lab.until(() -> say(twin().snapshotProperty().get(), 1));
+    lab.until(() -> say(comparison().snapshotProperty().get(), 1));
 
     lab.run(() -> lab.viewModel().timeline().toStart());
 
-    lab.until(() -> say(twin().snapshotProperty().get(), 0));
+    lab.until(() -> say(comparison().snapshotProperty().get(), 0));
     assertThat(lab.isShown("#twin")).isTrue();
 
     lab.run(() -> lab.viewModel().timeline().backToLive());
 
-    lab.until(() -> twin().timeline().isLive() && say(twin().snapshotProperty().get(), 1));
+    lab.until(
+        () -> comparison().timeline().isLive() && say(comparison().snapshotProperty().get(), 1));
   }
 }

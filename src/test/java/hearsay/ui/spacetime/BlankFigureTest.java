@@ -4,7 +4,7 @@ import static hearsay.base.text.Wording.EVENTS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
@@ -28,7 +28,7 @@ class BlankFigureTest {
     return String.join("\n", svg.document().lines().sorted().toList());
   }
 
-  private static List<DiagramLabel> boxes(Session session, EventLabels kind) {
+  private static List<DiagramLabel> boxes(Recording session, EventLabels kind) {
     return Figures.frame(session, kind, true).labels().stream()
         .filter(DiagramLabel::isOfEvent)
         .toList();

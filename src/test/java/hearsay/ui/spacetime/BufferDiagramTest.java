@@ -7,7 +7,7 @@ import hearsay.cluster.Clusters;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class BufferDiagramTest {
   private static final String TWO_RELEASED = "n1+10>m1 m1>n2 n1-1>m2 n2-2>m3 m3>n3 m2>n3 m1>n3";
 
-  private static Session causal(String story) throws Exception {
+  private static Recording causal(String story) throws Exception {
     return Figures.record(Rule.OPERATIONS_CAUSAL, story);
   }
 

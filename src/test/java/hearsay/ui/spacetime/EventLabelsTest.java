@@ -11,9 +11,9 @@ import hearsay.journal.Story;
 import hearsay.journal.causality.Causality.Relation;
 import hearsay.journal.causality.EventDistance;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
 import hearsay.journal.spacetime.DiagramReader;
@@ -39,12 +39,12 @@ class EventLabelsTest {
 
   @TempDir private Path directory;
 
-  private static List<String> labels(Session session, EventLabels labels) {
+  private static List<String> labels(Recording session, EventLabels labels) {
     return Figures.eventLabels(Figures.frame(session, labels));
   }
 
-  private Session trace(String text) throws Exception {
-    return SessionLoader.read(Files.writeString(directory.resolve("run.log"), text), _ -> {});
+  private Recording trace(String text) throws Exception {
+    return RecordingLoader.read(Files.writeString(directory.resolve("run.log"), text), _ -> {});
   }
 
   @Test
@@ -68,7 +68,7 @@ class EventLabelsTest {
     try (var cluster = Cluster.start(settings)) {
       cluster.manual().send("n1");
       var journal = cluster.journal().recordedUntil(cluster.journal().end());
-      var session = new Session(journal, List.of(), Map.of(), 0);
+      var session = new Recording(journal, List.of(), Map.of(), 0);
       var frame =
           OffscreenDiagramView.whole(session, Labelling.of(EventLabels.LAMPORT, false), 900, 500);
 
@@ -106,9 +106,9 @@ class EventLabelsTest {
     var session =
         trace("a {\"a\":3}\nask\nb {\"a\":3,\"b\":5}\nanswer\na {\"a\":9,\"b\":5}\ndone\n");
     var file = directory.resolve("run.hearsay");
-    SessionFile.write(file, session, _ -> {});
+    RecordingFile.write(file, session, _ -> {});
 
-    assertThat(labels(SessionLoader.read(file, _ -> {}), EventLabels.VECTOR))
+    assertThat(labels(RecordingLoader.read(file, _ -> {}), EventLabels.VECTOR))
         .containsExactly("(3, 0)", "(3, 5)", "(9, 5)");
   }
 
@@ -116,7 +116,7 @@ class EventLabelsTest {
   void aStoredRecordingOfATraceShowsItsOwnVectors() throws Exception {
     var file = Path.of("src/test/resources/hearsay/released/format-9/vectors.hearsay");
 
-    assertThat(labels(SessionFile.read(file, _ -> {}), EventLabels.VECTOR))
+    assertThat(labels(RecordingFile.read(file, _ -> {}), EventLabels.VECTOR))
         .containsExactly("(3, 0)", "(3, 5)", "(9, 5)");
   }
 
@@ -124,7 +124,7 @@ class EventLabelsTest {
   void anAutomaticRunCountsTheDrawnEventsAndSaysThatItHidesOthers() {
     var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
     var journal = story.tell("n2", "n1").tell("n2", "n3").spread(1);
-    var frame = Figures.frame(new Session(journal, List.of(), Map.of(), 0), EventLabels.VECTOR);
+    var frame = Figures.frame(new Recording(journal, List.of(), Map.of(), 0), EventLabels.VECTOR);
 
     assertThat(Figures.eventLabels(frame))
         .containsExactly("(1, 0, 0)", "(1, 1, 0)", "(1, 2, 0)", "(1, 2, 1)");
@@ -157,7 +157,7 @@ class EventLabelsTest {
   void clocksSaySoIfTheStartOfTheRunWasDiscardedBeforeTheyCounted() throws Exception {
     var load = new DiagramLoad(4, 2_048, 5);
     load.goOn(5_000, 5_000_000_000L);
-    var trimmed = new Session(load.journal(), List.of(), Map.of(), 0);
+    var trimmed = new Recording(load.journal(), List.of(), Map.of(), 0);
     var remark = SPACETIME.text("labels.trimmed");
 
     assertThat(Figures.texts(Figures.frame(trimmed, EventLabels.LAMPORT)))

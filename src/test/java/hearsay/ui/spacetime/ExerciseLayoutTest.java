@@ -6,8 +6,8 @@ import hearsay.Sweep;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Exercise;
 import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +23,7 @@ class ExerciseLayoutTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyEventOfAHardProblemHasABoxOfItsOwnInView(Topic topic) throws IOException {
+  void everyEventOfAHardProblemHasABoxOfItsOwnInView(PracticeTopic topic) throws IOException {
     for (var problem : Problem.series(topic, Difficulty.HARD, "layout", PROBLEMS).toList()) {
       var handout = Handout.of(problem);
       var least = ExerciseDiagram.leastSize(handout);

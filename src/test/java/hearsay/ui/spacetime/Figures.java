@@ -1,7 +1,7 @@
 package hearsay.ui.spacetime;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.story.Stories;
 import hearsay.story.StoryException;
@@ -20,15 +20,15 @@ final class Figures {
 
   private Figures() {}
 
-  static Session record(Rule rule, String story) throws IOException, StoryException {
+  static Recording record(Rule rule, String story) throws IOException, StoryException {
     return Stories.record(rule, story);
   }
 
-  static DiagramFrame frame(Session session, EventLabels labels) {
+  static DiagramFrame frame(Recording session, EventLabels labels) {
     return frame(session, labels, false);
   }
 
-  static DiagramFrame frame(Session session, EventLabels labels, boolean isBlank) {
+  static DiagramFrame frame(Recording session, EventLabels labels, boolean isBlank) {
     var journal = session.journal();
     var look = DisplayOptions.DEFAULT.withLabels(Labelling.of(labels, isBlank).forPrint(false));
     return new OffscreenDiagramView(

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import hearsay.Sweep;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.DiagramEvent;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -69,7 +69,7 @@ class LabelPlacementTest {
     check(Figures.record(rule, story), "seed " + seed + ", " + rule + ": " + story);
   }
 
-  private static void check(Session session, String story) {
+  private static void check(Recording session, String story) {
     var index = DiagramReader.readAll(session.journal(), Long.MAX_VALUE);
     index.classifyInFlight(session.journal().latest());
     for (var kind : EnumSet.complementOf(EnumSet.of(EventLabels.BOXES))) {

@@ -57,7 +57,7 @@ class LabelsOnScreenTest {
   void theMenuLabelsEveryEventAndAClickExplainsOne() throws Exception {
     var session = Figures.record(Rule.PN, Figures.NINE_MESSAGES);
     var model = lab.viewModel();
-    lab.run(() -> model.sessions().show(session, "story"));
+    lab.run(() -> model.recordings().show(session, "story"));
     var journal = session.journal();
     lab.run(() -> model.timeline().seekTo(journal.entry(journal.end() - 1)));
     lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.DIAGRAM));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.RowOrder;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.ui.spacetime.OffscreenDiagramView.DisplayOptions;
@@ -20,7 +20,7 @@ class QuorumFigureTest {
   private static final String TWO_READS =
       "nodes 3; consistency write 3 read 2; n1+1; read at n1; m2>n2 m3>n1; read at n3; m5>n2 m6>n3";
 
-  private static DiagramFrame onScreen(Session session) {
+  private static DiagramFrame onScreen(Recording session) {
     return OffscreenDiagramView.whole(session, Labelling.NONE, 0, 0);
   }
 

@@ -18,9 +18,9 @@ class ExaminationTest {
         new ConformanceReport(
             "127.0.0.1:7001",
             List.of(
-                judgement(Topic.FRAMING, "It counts", Outcome.PASSED, ""),
-                judgement(Topic.FRAMING, "It reads on", Outcome.FAILED, "It did not."),
-                judgement(Topic.RESTART, "It comes back", Outcome.SKIPPED, "nobody can")),
+                judgement(CaseTopic.FRAMING, "It counts", Outcome.PASSED, ""),
+                judgement(CaseTopic.FRAMING, "It reads on", Outcome.FAILED, "It did not."),
+                judgement(CaseTopic.RESTART, "It comes back", Outcome.SKIPPED, "nobody can")),
             null);
 
     assertThat(examination.isPassed()).isFalse();
@@ -43,7 +43,7 @@ class ExaminationTest {
     var examination =
         new ConformanceReport(
             "127.0.0.1:7001",
-            List.of(judgement(Topic.HOSTILE, "It refuses", Outcome.FAILED, "It took it.")),
+            List.of(judgement(CaseTopic.HOSTILE, "It refuses", Outcome.FAILED, "It took it.")),
             null);
 
     var json = examination.json();
@@ -61,7 +61,7 @@ class ExaminationTest {
     }
   }
 
-  private static CaseResult judgement(Topic topic, String name, Outcome outcome, String words) {
+  private static CaseResult judgement(CaseTopic topic, String name, Outcome outcome, String words) {
     var exchanged = List.of(new TranscriptEntry(true, FRAME, 2, 7));
     return new CaseResult(topic, name, "A rule.", outcome, words, exchanged, 9);
   }

@@ -49,7 +49,7 @@ class ProtocolRulesTest {
     var names =
         CASES.stream().map(Case::id).distinct().flatMap(id -> Stream.of(id, CaseTitles.of(id)));
 
-    assertThat(Stream.concat(names, Stream.of(Topic.values()).map(Topic::title)))
+    assertThat(Stream.concat(names, Stream.of(CaseTopic.values()).map(CaseTopic::title)))
         .doesNotHaveDuplicates();
   }
 

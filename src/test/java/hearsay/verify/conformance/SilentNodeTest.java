@@ -46,11 +46,12 @@ class SilentNodeTest {
       assertThat(result.json().path("stopReason").asString()).isEqualTo(reason);
       assertThat(result.results())
           .hasSameSizeAs(ConformanceSuite.cases(rule))
-          .filteredOn(each -> each.topic() == Topic.HOSTILE)
+          .filteredOn(each -> each.topic() == CaseTopic.HOSTILE)
           .allMatch(each -> each.outcome() == Outcome.FAILED && each.transcript().isEmpty());
       assertThat(result.results())
           .filteredOn(each ->
-              List.of(Topic.DISCOVERY, Topic.RESTART, Topic.OPTIONAL).contains(each.topic()))
+              List.of(CaseTopic.DISCOVERY, CaseTopic.RESTART, CaseTopic.OPTIONAL)
+                  .contains(each.topic()))
           .allMatch(each -> each.outcome() == Outcome.SKIPPED);
     }
   }

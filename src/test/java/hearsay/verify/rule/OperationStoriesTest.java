@@ -8,7 +8,7 @@ import hearsay.engine.crdt.DeliveryOrder;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.Journal;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Anomalies;
@@ -124,8 +124,8 @@ class OperationStoriesTest {
   void forkOfASavedRunKeepsBuffersAndResendsOperations(@TempDir Path folder) throws Exception {
     var story = "n1+10>m1 m1>n2 n2-1>m2 m2>n3 n1:restart";
     var file = folder.resolve("run.hearsay");
-    SessionFile.write(file, Stories.record(DeliveryOrder.CAUSAL.rule(), story), _ -> {});
-    var end = SessionFile.read(file, _ -> {}).journal().latest();
+    RecordingFile.write(file, Stories.record(DeliveryOrder.CAUSAL.rule(), story), _ -> {});
+    var end = RecordingFile.read(file, _ -> {}).journal().latest();
 
     try (var fork = Clusters.resume(end, Clusters.settings(3))) {
       assertThat(atN3(fork.journal().latest())).isEqualTo("0 [m2]");

@@ -4,7 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import hearsay.base.file.SubmissionFolder;
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.RecordingException;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.Grade.Criterion;
 import hearsay.teach.lesson.grade.Submission.Content;
@@ -149,7 +149,7 @@ public final class Homework implements AutoCloseable {
     }
     try {
       return grader.mark(file, seeds, warnings::add);
-    } catch (IOException | SessionException e) {
+    } catch (IOException | RecordingException e) {
       failures.add(String.valueOf(e.getMessage()));
       return List.of(Criterion.byHand("lesson", failures.getLast()));
     }

@@ -1,8 +1,8 @@
 package hearsay.teach.lesson.grade;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.Grade.Criterion;
 import hearsay.teach.lesson.grade.Submission.Content;
@@ -69,7 +69,7 @@ record LessonGrader(
   ///
   /// @throws IOException if the student's variant cannot be run
   List<Criterion> mark(Submission file, SeedReadings seeds, Consumer<String> warn)
-      throws IOException, SessionException {
+      throws IOException, RecordingException {
     return switch (file.content()) {
       case Content.Saved(var saved) -> markSaved(saved, file, warn);
       case Content.Progress(var progress) -> markBest(progress, file, warn);
@@ -78,9 +78,9 @@ record LessonGrader(
         yield agreed(typed::mark, seeds, plausible);
       }
       case Content.Recording(var path) -> {
-        var session = SessionFile.read(path, _ -> {});
-        Marker marker = (lesson, _) -> SessionReplay.mark(lesson, session.journal());
-        var stamp = LessonStamp.in(session);
+        var recording = RecordingFile.read(path, _ -> {});
+        Marker marker = (lesson, _) -> RecordingGrader.mark(lesson, recording.journal());
+        var stamp = LessonStamp.in(recording);
         var version = stamp.isEmpty() ? Optional.<VersionGrader>empty() : stated(stamp.get());
         version.ifPresent(it -> warnOfOther(it, file, warn));
         yield version.isEmpty() ? agreed(marker, seeds, rivals) : version.get().mark(marker, seeds);

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.grade;
 
 import hearsay.journal.Bookmark;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.lesson.Lesson;
 import java.util.ArrayList;
 import java.util.Optional;
@@ -20,18 +20,22 @@ public record LessonStamp(String hash, long seed) {
   }
 
   /// Adds the stamp to a recording, as a bookmark.
-  public Session addTo(Session session) {
-    var bookmarks = new ArrayList<>(session.bookmarks());
+  public Recording addTo(Recording recording) {
+    var bookmarks = new ArrayList<>(recording.bookmarks());
     var label = "Lesson hash: " + hash + " (" + seed + ")";
-    bookmarks.addFirst(Bookmark.of(session.journal().begin(), label));
-    return new Session(
-        session.journal(), bookmarks, session.layout(), session.rows(), session.savedMillis());
+    bookmarks.addFirst(Bookmark.of(recording.journal().begin(), label));
+    return new Recording(
+        recording.journal(),
+        bookmarks,
+        recording.layout(),
+        recording.rows(),
+        recording.savedMillis());
   }
 
   /// Returns the stamp that [#addTo] stored in a recording.
-  public static Optional<LessonStamp> in(Session session) {
+  public static Optional<LessonStamp> in(Recording recording) {
     try {
-      return session.bookmarks().stream()
+      return recording.bookmarks().stream()
           .map(bookmark -> LABEL.matcher(bookmark.text()))
           .filter(Matcher::matches)
           .map(label -> new LessonStamp(label.group(1), Long.parseLong(label.group(2))))

@@ -1,7 +1,7 @@
 package hearsay.teach.lesson.grade;
 
 import hearsay.journal.Bookmark;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -34,16 +34,20 @@ public final class StudentSeed {
   }
 
   /// Adds the value of `--seed` to a recording. The value is stored as a bookmark.
-  public static Session label(Session session, String seed) {
-    var bookmarks = new ArrayList<>(session.bookmarks());
-    bookmarks.addFirst(Bookmark.of(session.journal().begin(), LABEL + seed));
-    return new Session(
-        session.journal(), bookmarks, session.layout(), session.rows(), session.savedMillis());
+  public static Recording label(Recording recording, String seed) {
+    var bookmarks = new ArrayList<>(recording.bookmarks());
+    bookmarks.addFirst(Bookmark.of(recording.journal().begin(), LABEL + seed));
+    return new Recording(
+        recording.journal(),
+        bookmarks,
+        recording.layout(),
+        recording.rows(),
+        recording.savedMillis());
   }
 
   /// Returns the seed that [#label] stored in the recording, or an empty string.
-  public static String labelOf(Session session) {
-    return session.bookmarks().stream()
+  public static String labelOf(Recording recording) {
+    return recording.bookmarks().stream()
         .map(Bookmark::text)
         .filter(text -> text.startsWith(LABEL))
         .map(text -> text.substring(LABEL.length()))

@@ -6,8 +6,8 @@ import hearsay.base.file.AtomicFile;
 import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.TextFile;
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.lesson.Lesson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +62,7 @@ record Submission(String path, String student, SeedReadings seed, Content conten
 
   /// Whether the name is that of typed answers or a recording. Saved answers can have any name.
   private static boolean isGradable(String name) {
-    return hasExtension(name, SessionFile.EXTENSION) || isText(name);
+    return hasExtension(name, RecordingFile.EXTENSION) || isText(name);
   }
 
   private static boolean isText(String name) {
@@ -75,7 +75,7 @@ record Submission(String path, String student, SeedReadings seed, Content conten
 
   boolean isRecording() {
     return content instanceof Content.Recording
-        || (content instanceof Content.Unreadable && hasExtension(path, SessionFile.EXTENSION));
+        || (content instanceof Content.Unreadable && hasExtension(path, RecordingFile.EXTENSION));
   }
 
   String folder() {
@@ -126,8 +126,8 @@ record Submission(String path, String student, SeedReadings seed, Content conten
                 : new Content.Unrelated(item.problem()));
       }
       var head = head(item.content());
-      if (hasExtension(item.name(), SessionFile.EXTENSION) && !isSaved(head)) {
-        var label = StudentSeed.labelOf(SessionFile.read(item.content(), _ -> {}));
+      if (hasExtension(item.name(), RecordingFile.EXTENSION) && !isSaved(head)) {
+        var label = StudentSeed.labelOf(RecordingFile.read(item.content(), _ -> {}));
         var seed = label.isEmpty() ? SeedReadings.NONE : SeedReadings.exactly(label);
         return new Submission(item.name(), "", seed, new Content.Recording(item.content()));
       }
@@ -146,7 +146,7 @@ record Submission(String path, String student, SeedReadings seed, Content conten
           item, text, progress.student(), SeedReadings.NONE, new Content.Progress(progress));
     } catch (IOException e) {
       return anonymous(item, new Content.Unreadable(AtomicFile.reason(e)));
-    } catch (SessionException e) {
+    } catch (RecordingException e) {
       return anonymous(item, new Content.Unreadable(String.valueOf(e.getMessage())));
     }
   }

@@ -7,7 +7,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.event.Step;
 import hearsay.journal.file.JournalCopy;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.lesson.file.LessonCheck;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.Problem;
@@ -25,12 +25,12 @@ public final class LessonRecorder {
 
   private LessonRecorder() {}
 
-  /// Writes a lesson from a saved or live session, test-runs the lesson and returns any problems.
+  /// Writes a lesson from a saved or live recording, test-runs the lesson and returns any problems.
   ///
   /// @throws IllegalArgumentException if the file name is invalid
-  /// @throws IOException if the session cannot become a lesson or the file cannot be written
-  public static List<Problem> record(Session session, Path file) throws IOException {
-    LessonFile.write(file, text(session, LessonFile.id(file)));
+  /// @throws IOException if the recording cannot become a lesson or the file cannot be written
+  public static List<Problem> record(Recording recording, Path file) throws IOException {
+    LessonFile.write(file, text(recording, LessonFile.id(file)));
     return LessonCheck.of(file, true);
   }
 
@@ -50,8 +50,8 @@ public final class LessonRecorder {
     return Optional.ofNullable(start.bug()).map(_ -> TEXTS.get("record.broken"));
   }
 
-  static String text(Session session, String id) throws IOException {
-    var journal = JournalCopy.of(session.journal());
+  static String text(Recording recording, String id) throws IOException {
+    var journal = JournalCopy.of(recording.journal());
     var obstacle = unsuitableReason(journal);
     if (obstacle.isPresent()) {
       throw new IOException(obstacle.get());
@@ -71,7 +71,7 @@ public final class LessonRecorder {
     return Language.inEnglish( // generated lessons are in English
         () ->
             LessonWriter.of(
-                id, start, RecordedPage.of(actions, session.bookmarks(), journal, end)));
+                id, start, RecordedPage.of(actions, recording.bookmarks(), journal, end)));
   }
 
   /// Whether a local node started with updates, from a log or a simulation, before `position`.

@@ -5,7 +5,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.merge.MergeTable;
@@ -61,7 +61,7 @@ final class PageData {
   /// Exact times allow a URL to refer to a particular change.
   private static final int MAX_EXACT_NODES = 60;
 
-  private final Session session;
+  private final Recording recording;
   private final List<PagePress> presses;
   private final boolean isStory;
   private final PagePictures pictures;
@@ -99,21 +99,21 @@ final class PageData {
   /// Whether a card may have changed since the last sample.
   private boolean isChanged = true;
 
-  /// @param session one whose journal no longer grows
+  /// @param recording one whose journal no longer grows
   /// @param first the journal position at which the page's clock begins
 
   PageData(
-      Session session,
+      Recording recording,
       long first,
       List<PagePress> presses,
       boolean isStory,
       PageRounds.Curves curves,
       PagePictures pictures) {
-    this.session = session;
+    this.recording = recording;
     this.presses = presses;
     this.isStory = isStory;
     this.pictures = pictures;
-    var journal = session.journal();
+    var journal = recording.journal();
     long last = presses.getLast().position();
     long origin = journal.originMillis();
     long begin =
@@ -128,12 +128,12 @@ final class PageData {
     rounds = new PageRounds(curves, nodes, pictures);
     diagram =
         new PageDiagram(
-            session,
+            recording,
             presses.stream().anyMatch(PagePress::hasDiagram) ? last : journal.begin(),
             isStory,
             pictures);
     inside = new PageInside(journal, isStory, presses.getFirst().subject());
-    unreadMarks = new ArrayDeque<>(session.bookmarks());
+    unreadMarks = new ArrayDeque<>(recording.bookmarks());
     shown = journal.snapshotAt(first);
     press = presses.getFirst();
   }
@@ -141,7 +141,7 @@ final class PageData {
   /// @param at the time at which the page opens, or null for its first press
   /// @param progress receives values from 0 to 1
   ObjectNode read(@Nullable PointInTime at, DoubleConsumer progress) throws InterruptedIOException {
-    var journal = session.journal();
+    var journal = recording.journal();
     long first = shown.position();
     long last = presses.getLast().position();
     long start = at == null ? -1 : Math.min(at.positionIn(journal), last);
@@ -179,7 +179,7 @@ final class PageData {
     if (scene.has("presses")) {
       time.hold(1);
       if (shown.position() < next.position()) {
-        advanceTo(session.journal().entry(shown.position()));
+        advanceTo(recording.journal().entry(shown.position()));
       }
     }
     press = next;
@@ -332,7 +332,7 @@ final class PageData {
       lag = Lag.of(shown).withSides(sides.running());
       var opened = press.isInside() ? inside.replayed(shown) : Map.<String, List<ReplicaState>>of();
       var marks = CardMarks.NONE.withLag(lag).withReplays(opened);
-      states.sample(session.journal(), shown, badges, press.concealed(), marks, millis);
+      states.sample(recording.journal(), shown, badges, press.concealed(), marks, millis);
       isChanged = false;
     }
     landings.sample(new PageLandings.Moment(shown, landed, press), areCardsNew, millis);
@@ -365,7 +365,7 @@ final class PageData {
     var layouts = scene.putArray("layouts");
     if (!presses.stream().allMatch(PagePress::isInside)) {
       boolean hasBoth = presses.stream().anyMatch(it -> it.stage() == Cue.Stage.BOTH);
-      var byArea = graph.plans(states.nodes(), session, shown, hasBoth);
+      var byArea = graph.plans(states.nodes(), recording, shown, hasBoth);
       byArea.forEach((area, plans) -> layouts.add(layout(area, plans, /* isInside= */ false)));
       graphPlans.addAll(byArea.values());
     }
@@ -385,7 +385,7 @@ final class PageData {
     plans.values().stream()
         .distinct()
         .forEach(it -> ((ObjectNode) written.next()).put("shape", states.shapeOf(it, area, form)));
-    var chips = waits.chips(session.journal(), plans, area, isInside);
+    var chips = waits.chips(recording.journal(), plans, area, isInside);
     // The picture grows downwards, so that the marks of its lowest cards cover nothing.
     var room = new Box(area.x(), area.y(), area.width(), 2 * area.height());
     LongFunction<LandingStage> stages =

@@ -1,7 +1,7 @@
 package hearsay.ui.export.page;
 
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.Axis;
 import hearsay.journal.spacetime.DiagramEvent;
@@ -74,7 +74,7 @@ final class PageDiagram {
   /// @param narrow replaces a drawing that is too wide for a phone
   private record Figure(int index, Drawing usual, @Nullable Drawing narrow) {}
 
-  private final Session session;
+  private final Recording recording;
   private final boolean isStory;
   private final PagePictures pictures;
   private final DiagramIndex whole;
@@ -83,11 +83,11 @@ final class PageDiagram {
   private DiagramIndex index;
   private @Nullable Figure figure;
 
-  PageDiagram(Session session, long last, boolean isStory, PagePictures pictures) {
-    this.session = session;
+  PageDiagram(Recording recording, long last, boolean isStory, PagePictures pictures) {
+    this.recording = recording;
     this.isStory = isStory;
     this.pictures = pictures;
-    whole = read(session.journal(), last);
+    whole = read(recording.journal(), last);
     index = whole;
   }
 
@@ -99,7 +99,7 @@ final class PageDiagram {
 
   void begin(PagePress press) {
     if (isStory && press.hasDiagram()) {
-      index = read(session.journal(), press.position());
+      index = read(recording.journal(), press.position());
       figure = null;
     }
   }
@@ -142,7 +142,7 @@ final class PageDiagram {
   }
 
   private LabelPlan plan(DiagramIndex of, Labelling labels, Viewport viewport) {
-    return new LabelPlan(of, FILTER, labels, session.rows(), viewport);
+    return new LabelPlan(of, FILTER, labels, recording.rows(), viewport);
   }
 
   private Figure draw(double reached, PagePress press) {
@@ -221,16 +221,16 @@ final class PageDiagram {
                 EM,
                 viewport,
                 FILTER,
-                LaneOptions.forImage(session.rows()),
+                LaneOptions.forImage(recording.rows()),
                 end,
                 index.nanos(end - 1),
                 index.wallMillis(end - 1),
-                session.journal().originMillis(),
+                recording.journal().originMillis(),
                 false,
                 Selection.NONE,
                 SelectionState.Highlight.NONE,
                 Measure.NONE,
-                session.bookmarks(),
+                recording.bookmarks(),
                 labels));
     return new Drawing(frame, viewport);
   }

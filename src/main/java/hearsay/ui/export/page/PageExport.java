@@ -6,7 +6,7 @@ import hearsay.base.text.Direction;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.JournalCopy;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.RecordedScene;
 import hearsay.story.Lecture;
@@ -154,20 +154,21 @@ public final class PageExport {
   /// @param progress receives values from 0 to 1
   /// @throws IOException with a message for the user
   public static void write(
-      Session session,
+      Recording recording,
       String title,
       Range range,
       PageOptions options,
       Path file,
       DoubleConsumer progress)
       throws IOException {
-    var journal = JournalCopy.of(session.journal()); // a live journal keeps growing
+    var journal = JournalCopy.of(recording.journal()); // a live journal keeps growing
     long first = Math.clamp(range.from(), journal.begin(), journal.end());
     var presses =
         PagePress.of(journal, first, Math.clamp(range.to(), first, journal.end()), options);
     var export =
         new PageExport(ClusterChoice.titled(title, journal.latest()), /* isStory= */ false);
-    var copy = new Session(journal, session.bookmarks(), session.layout(), session.rows(), 0);
+    var copy =
+        new Recording(journal, recording.bookmarks(), recording.layout(), recording.rows(), 0);
     var data =
         new PageData(
             copy, first, presses, /* isStory= */ false, PageRounds.Curves.NONE, export.pictures);
@@ -199,7 +200,7 @@ public final class PageExport {
       var presses = PagePress.of(scene, options);
       var data =
           new PageData(
-              new Session(journal, List.of(), Map.of(), 0),
+              new Recording(journal, List.of(), Map.of(), 0),
               first,
               presses,
               /* isStory= */ true,

@@ -2,7 +2,7 @@ package hearsay.ui.export.page;
 
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -166,9 +166,9 @@ final class PageGraph {
   /// Returns the layouts of the cards with these names, by their areas and then by the time from
   /// which each holds.
   Map<Box, NavigableMap<Long, CardPlan>> plans(
-      Set<String> names, Session session, ClusterSnapshot end, boolean hasDiagram) {
+      Set<String> names, Recording recording, ClusterSnapshot end, boolean hasDiagram) {
     var positions = new HashMap<String, double[]>();
-    session.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
+    recording.layout().forEach((node, at) -> positions.put(node, new double[] {at.x(), at.y()}));
     var plans = new LinkedHashMap<Box, NavigableMap<Long, CardPlan>>();
     var areas = hasDiagram || end.rounds().isOn() ? SHARED_AREAS : AREAS;
     for (var area : areas) {

@@ -1,19 +1,19 @@
 package hearsay.ui.export.page;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.run.RecordedScene;
 import hearsay.run.Scene;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
 import hearsay.ui.model.editor.StoryFiles;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /// The page of what the window shows: the whole story as saving would write it, or else the run as
 /// a recording. Application thread only.
-public record WindowPage(StoryFiles stories, Sessions sessions) {
+public record WindowPage(StoryFiles stories, Recordings recordings) {
   private static final Texts TEXTS = Texts.of(WindowPage.class);
 
   /// The file name to suggest.
@@ -36,11 +36,11 @@ public record WindowPage(StoryFiles stories, Sessions sessions) {
   ///
   /// @param shown the run that is shown
   /// @param options apply unless the story chooses its stage
-  public void export(Session shown, PageOptions options, Path file) {
-    stories.run().submit(() -> sessions.export(file, task(shown, options, file)));
+  public void export(Recording shown, PageOptions options, Path file) {
+    stories.run().submit(() -> recordings.export(file, task(shown, options, file)));
   }
 
-  private Sessions.ExportTask task(Session shown, PageOptions options, Path file) {
+  private Recordings.ExportTask task(Recording shown, PageOptions options, Path file) {
     var title = withoutExtension(file.getFileName());
     var draft = isStory() ? stories.run().draft() : null;
     var base = stories.player().privateBase().orElse(null);

@@ -1,7 +1,7 @@
 package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.steps.RunStart;
 import hearsay.ui.draw.Argb;
@@ -54,7 +54,7 @@ final class AnimationExport {
   /// The number of state changes that fit in an animation at the timeline's slow-motion speed.
   private static final int CHANGES_AT_NORMAL_SPEED = 9;
 
-  private final Session session;
+  private final Recording recording;
   private final PictureExport.View view;
   private final PictureExport.Options options;
   private final long from;
@@ -67,37 +67,38 @@ final class AnimationExport {
   private final long playedMillis;
   private final int frames;
 
-  private AnimationExport(Session session, PictureExport.View view, PictureExport.Options options) {
-    this.session = session;
+  private AnimationExport(
+      Recording recording, PictureExport.View view, PictureExport.Options options) {
+    this.recording = recording;
     this.view = view;
     this.options = options;
     shots =
         options.isStory()
-            ? StepShot.within(session.journal(), options.from(), options.to())
+            ? StepShot.within(recording.journal(), options.from(), options.to())
             : List.of();
     // Skip the empty start, because previews show the first frame.
     var start =
-        shots.isEmpty() ? RunStart.position(session.journal()) : shots.getFirst().step().begin();
+        shots.isEmpty() ? RunStart.position(recording.journal()) : shots.getFirst().step().begin();
     from = start < options.to() ? Math.max(options.from(), start) : options.from();
-    changes = QuickRun.changes(session.journal(), from, options.to());
+    changes = QuickRun.changes(recording.journal(), from, options.to());
     millis =
         changes.isEmpty()
-            ? Math.max(1, duration(session.journal(), from, options.to()))
+            ? Math.max(1, duration(recording.journal(), from, options.to()))
             : MAX_MILLIS;
-    playedMillis = playedMillis(session.journal(), from, options.to(), millis);
+    playedMillis = playedMillis(recording.journal(), from, options.to(), millis);
     frames = 1 + (int) (playedMillis / (10 * FRAME_CENTIS));
   }
 
   /// Returns the encoded file, reporting progress from 0 to 1.
   static byte[] of(
-      Session session,
+      Recording recording,
       PictureExport.Format format,
       PictureExport.View view,
       PictureExport.Options options,
       DoubleConsumer progress)
       throws IOException {
     FxThread.start();
-    return new AnimationExport(session, view, options).render(format, progress);
+    return new AnimationExport(recording, view, options).render(format, progress);
   }
 
   /// The duration of a journal range in milliseconds, with idle periods shortened.
@@ -127,7 +128,7 @@ final class AnimationExport {
 
   private byte[] renderGraph(PictureExport.Format format, DoubleConsumer progress)
       throws IOException {
-    var graph = FxThread.get(() -> new OffscreenGraph(session, view, options));
+    var graph = FxThread.get(() -> new OffscreenGraph(recording, view, options));
     // A rehearsal without the graph is quick, and finds the longest words and the frame count.
     var words = new ArrayList<PictureFrame.Words>();
     play(graph, _ -> words.add(FxThread.get(graph::words)));
@@ -209,7 +210,7 @@ final class AnimationExport {
     var stills = stills();
     var samples = samplePositions();
     var positions = Stream.concat(stills.stream().map(Still::position), samples.stream()).toList();
-    var diagram = FxThread.get(() -> new OffscreenDiagram(session, options, positions));
+    var diagram = FxThread.get(() -> new OffscreenDiagram(recording, options, positions));
     try (var file = writer(format, diagram::at, samples)) {
       for (var frame = 0; frame < stills.size(); frame++) {
         var still = stills.get(frame);
@@ -242,8 +243,8 @@ final class AnimationExport {
 
   /// Returns `count` frames of a journal range, evenly spaced in time.
   private List<Still> byClock(long first, long end, long count) {
-    var entries = session.journal().read(first, (int) (end - first));
-    long total = Math.max(1, duration(session.journal(), first, end));
+    var entries = recording.journal().read(first, (int) (end - first));
+    long total = Math.max(1, duration(recording.journal(), first, end));
     var stills = new ArrayList<Still>();
     var passed = 0L;
     for (var i = 0; i < entries.size(); i++) {

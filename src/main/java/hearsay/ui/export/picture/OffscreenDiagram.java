@@ -1,7 +1,7 @@
 package hearsay.ui.export.picture;
 
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.ui.export.picture.PictureFrame.Words;
 import hearsay.ui.model.narration.StatusFollower;
@@ -24,8 +24,8 @@ final class OffscreenDiagram {
   private final Map<Long, Words> words = new HashMap<>();
 
   /// @param positions all journal positions that will be shown
-  OffscreenDiagram(Session session, PictureExport.Options options, Collection<Long> positions) {
-    journal = session.journal();
+  OffscreenDiagram(Recording recording, PictureExport.Options options, Collection<Long> positions) {
+    journal = recording.journal();
     var look = options.look();
     // A caption has the verdict and the times, and even a title may give the answer away.
     var title = look.labels().isBlank() ? null : options.title();
@@ -42,8 +42,8 @@ final class OffscreenDiagram {
         (width, height) ->
             new OffscreenDiagramView(
                 journal,
-                session.rows(),
-                session.bookmarks(),
+                recording.rows(),
+                recording.bookmarks(),
                 options.from(),
                 options.to(),
                 look.withLabels(labels),

@@ -1,7 +1,7 @@
 package hearsay.ui.export.picture;
 
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.steps.TakenStep;
 import hearsay.ui.export.picture.PictureFrame.Words;
 import hearsay.ui.graph.GraphView;
@@ -30,29 +30,29 @@ final class OffscreenGraph {
   private @Nullable GraphView view;
   private long nowNanos;
 
-  OffscreenGraph(Session session, PictureExport.View shown, PictureExport.Options options) {
+  OffscreenGraph(Recording recording, PictureExport.View shown, PictureExport.Options options) {
     this.options = options;
     model = new LabViewModel(ClusterSettings.of(1), LabSettings.DEFAULT);
-    model.sessions().show(session, "");
+    model.recordings().show(recording, "");
     model.appearance().levelProperty().set(DetailLevel.EXPLORE);
     model.appearance().darkProperty().set(options.isDark());
     if (shown == PictureExport.View.INSIDE) {
       model.appearance().stageProperty().set(StageView.INSIDE);
     }
     var title = options.title();
-    caption = title == null ? null : new PictureCaption(title, session.journal());
+    caption = title == null ? null : new PictureCaption(title, recording.journal());
     frame = new PictureFrame(caption, options.isDark());
     frame.setTitle(title);
     List.of("picture-verdict", "picture-story", "picture-detail").forEach(frame::addLine);
     if (caption != null && shown != PictureExport.View.INSIDE) {
       // The graph's own legend gives way to cards, so the style sheet hides it in every picture.
-      frame.addLegend(Legend.row(session.journal().latest()));
+      frame.addLegend(Legend.row(recording.journal().latest()));
     }
   }
 
   /// Returns the picture of one moment; see [#seek].
-  static Scene still(Session session, PictureExport.View shown, PictureExport.Options options) {
-    var graph = new OffscreenGraph(session, shown, options);
+  static Scene still(Recording recording, PictureExport.View shown, PictureExport.Options options) {
+    var graph = new OffscreenGraph(recording, shown, options);
     graph.seek(options.at(), options.atMillis());
     graph.open(List.of(graph.words()));
     graph.seek(options.at(), options.atMillis());

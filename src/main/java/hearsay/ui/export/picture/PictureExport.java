@@ -4,7 +4,7 @@ import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.draw.ShapedText;
@@ -119,10 +119,15 @@ public final class PictureExport {
   ///   figure will not print well; otherwise empty
   /// @throws IOException if the recording is empty, or rendering or writing fails
   public static String write(
-      Session session, Format format, View view, Options options, Path out, DoubleConsumer progress)
+      Recording recording,
+      Format format,
+      View view,
+      Options options,
+      Path out,
+      DoubleConsumer progress)
       throws IOException {
     require(!Platform.isFxApplicationThread(), "an export must not block the JavaFX thread");
-    var journal = session.journal();
+    var journal = recording.journal();
     if (journal.end() == journal.begin()) {
       throw new IOException(TEXTS.get("empty"));
     }
@@ -134,16 +139,16 @@ public final class PictureExport {
       var bytes =
           switch (format) {
             case SVG ->
-                FxThread.get(() -> SvgScene.document(scene(session, view, kept.options(), notes)))
+                FxThread.get(() -> SvgScene.document(scene(recording, view, kept.options(), notes)))
                     .getBytes(StandardCharsets.UTF_8);
             case PNG ->
                 PngWriter.bytes(
-                    FxThread.get(
-                        () -> image(scene(session, view, kept.options(), notes), options.scale())));
-            case GIF, APNG -> AnimationExport.of(session, format, view, kept.options(), progress);
+                    FxThread.get(() ->
+                        image(scene(recording, view, kept.options(), notes), options.scale())));
+            case GIF, APNG -> AnimationExport.of(recording, format, view, kept.options(), progress);
           };
       if (view != View.DIAGRAM
-          && FxThread.get(() -> abbreviatesNames(session, view, kept.options()))) {
+          && FxThread.get(() -> abbreviatesNames(recording, view, kept.options()))) {
         notes.add(TEXTS.get("names.shortened"));
       }
       AtomicFile.write(out, file -> file.write(bytes));
@@ -156,11 +161,11 @@ public final class PictureExport {
   }
 
   /// Whether the cards are too small for one of the names that a story gave to the nodes.
-  private static boolean abbreviatesNames(Session session, View view, Options options) {
-    if (session.journal().latest().environment().names() == null) {
+  private static boolean abbreviatesNames(Recording recording, View view, Options options) {
+    if (recording.journal().latest().environment().names() == null) {
       return false;
     }
-    var root = OffscreenGraph.still(session, view, options).getRoot();
+    var root = OffscreenGraph.still(recording, view, options).getRoot();
     var shown =
         Stream.of(".name", ".tiny-name")
             .flatMap(selector -> root.lookupAll(selector).stream())
@@ -184,11 +189,11 @@ public final class PictureExport {
     return scene.getRoot().snapshot(parameters, null);
   }
 
-  private static Scene scene(Session session, View view, Options options, List<String> notes) {
+  private static Scene scene(Recording recording, View view, Options options, List<String> notes) {
     return switch (view) {
-      case GRAPH, INSIDE -> OffscreenGraph.still(session, view, options);
+      case GRAPH, INSIDE -> OffscreenGraph.still(recording, view, options);
       case DIAGRAM -> {
-        var diagram = new OffscreenDiagram(session, options, List.of(options.at()));
+        var diagram = new OffscreenDiagram(recording, options, List.of(options.at()));
         notes.add(diagram.warning());
         yield diagram.at(options.at());
       }

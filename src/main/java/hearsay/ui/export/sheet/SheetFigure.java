@@ -55,7 +55,7 @@ record SheetFigure(DiagramFrame frame, double scale, boolean isSideways) {
   private static SheetFigure of(
       Handout handout, int perPage, DoubleUnaryOperator textHeight, Labelling.Medium medium) {
     var labels = new Labelling(handout.exercise().labels(), true, medium, true);
-    var least = OffscreenDiagramView.whole(handout.session(), labels, 0, 0);
+    var least = OffscreenDiagramView.whole(handout.recording(), labels, 0, 0);
     var text = textHeight.applyAsDouble(PAGE_WIDTH);
     var room = new Room(PAGE_WIDTH, (PAGE_HEIGHT - HEADER) / (double) perPage - text);
     for (var larger :
@@ -73,7 +73,7 @@ record SheetFigure(DiagramFrame frame, double scale, boolean isSideways) {
     var em = OffscreenDiagramView.LARGEST_EM;
     var frame =
         OffscreenDiagramView.whole(
-            handout.session(),
+            handout.recording(),
             labels,
             Math.ceil(room.width / font * em) + 1,
             Math.ceil(ems * em) + 1);

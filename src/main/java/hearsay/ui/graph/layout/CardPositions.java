@@ -1,7 +1,7 @@
 package hearsay.ui.graph.layout;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
@@ -247,8 +247,8 @@ public final class CardPositions {
 
   /// The nodes' usual positions on the *Graph* stage, as fractions of the whole graph. Nodes
   /// without a card are omitted.
-  public Map<String, Session.Position> of(Set<String> nodes) {
-    var places = new HashMap<String, Session.Position>();
+  public Map<String, Recording.Position> of(Set<String> nodes) {
+    var places = new HashMap<String, Recording.Position>();
     var width = Math.max(1, camera.area().width());
     var height = Math.max(1, camera.area().height());
     var plan =
@@ -258,7 +258,8 @@ public final class CardPositions {
     for (var node : nodes) {
       var box = plan.find(node);
       if (box != null) {
-        places.put(node, new Session.Position(box.center().x() / width, box.center().y() / height));
+        places.put(
+            node, new Recording.Position(box.center().x() / width, box.center().y() / height));
       }
     }
     return places;

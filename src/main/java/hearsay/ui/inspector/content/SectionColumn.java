@@ -49,11 +49,11 @@ public record SectionColumn(double ems, boolean isFigures, boolean isRightAligne
   public static final List<SectionColumn> SUMMARY = List.of(text(8.8), rest());
 
   /// Columns for a node's name, its value in each of two clusters, and a note.
-  public static final List<SectionColumn> TWIN =
+  public static final List<SectionColumn> COMPARISON =
       List.of(figures(2.8), figures(5), figures(5), rest());
 
-  /// Like [#TWIN], but the carts wrap.
-  public static final List<SectionColumn> TWIN_CARTS =
+  /// Like [#COMPARISON], but the carts wrap.
+  public static final List<SectionColumn> COMPARED_CARTS =
       List.of(figures(2.8), rest(), rest(), rest());
 
   /// Columns for a frame field's name and value.

@@ -3,7 +3,7 @@ package hearsay.ui.inspector.view;
 import hearsay.ui.inspector.InspectorViewModel;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Tone;
-import hearsay.ui.model.Twin;
+import hearsay.ui.model.ComparisonViewModel;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.history.Timeline;
@@ -42,9 +42,9 @@ public final class InspectorPane extends StackPane {
       LinkCommands links,
       SelectionState selectionState,
       Timeline timeline,
-      Twin twin,
+      ComparisonViewModel comparison,
       PulseListeners pulses) {
-    viewModel = new InspectorViewModel(nodes, links, selectionState, timeline, twin);
+    viewModel = new InspectorViewModel(nodes, links, selectionState, timeline, comparison);
     rows = new RowViews(marking, viewModel::select);
     actions = new ActionBar(viewModel);
     setId("inspectorPane");

@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.link.Partitions;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.Comparator;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class PartitionOffers {
 
   private final Supplier<ClusterSnapshot> snapshot;
   private long seed;
-  private Supplier<Map<String, Session.Position>> places = Map::of;
+  private Supplier<Map<String, Recording.Position>> places = Map::of;
   private List<Set<String>> lessonHalves = List.of();
 
   public PartitionOffers(Supplier<ClusterSnapshot> snapshot, long seed) {
@@ -34,7 +34,7 @@ public final class PartitionOffers {
   }
 
   /// Sets the source of the nodes' screen positions, so that partitions match the layout.
-  public void setPositionSource(Supplier<Map<String, Session.Position>> seen) {
+  public void setPositionSource(Supplier<Map<String, Recording.Position>> seen) {
     places = seen;
   }
 
@@ -91,7 +91,7 @@ public final class PartitionOffers {
   /// in the left half.
   public List<String> leftToRight() {
     var seen = places.get();
-    var corner = new Session.Position(0, 0);
+    var corner = new Recording.Position(0, 0);
     var names = names();
     return names.stream()
         .sorted(
@@ -103,9 +103,9 @@ public final class PartitionOffers {
 
   private List<String> byAngle() {
     var seen = places.get();
-    var x = seen.values().stream().mapToDouble(Session.Position::x).average().orElse(0);
-    var y = seen.values().stream().mapToDouble(Session.Position::y).average().orElse(0);
-    var middle = new Session.Position(x, y);
+    var x = seen.values().stream().mapToDouble(Recording.Position::x).average().orElse(0);
+    var y = seen.values().stream().mapToDouble(Recording.Position::y).average().orElse(0);
+    var middle = new Recording.Position(x, y);
     return names().stream()
         .sorted(
             Comparator.comparing(

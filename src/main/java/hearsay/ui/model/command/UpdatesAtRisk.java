@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 /// Updates that only certain nodes store, and that would be lost with those nodes.
 ///
 /// @param cluster the first cluster that would lose updates
-/// @param isTwinOnly whether only the comparison cluster is affected
-public record UpdatesAtRisk(Set<String> nodes, ClusterSnapshot cluster, boolean isTwinOnly) {
+/// @param isOtherSideOnly whether only the comparison cluster is affected
+public record UpdatesAtRisk(Set<String> nodes, ClusterSnapshot cluster, boolean isOtherSideOnly) {
   private static final Texts TEXTS = Texts.of(UpdatesAtRisk.class);
 
   /// The most adds and removes that a text names.
@@ -31,8 +31,8 @@ public record UpdatesAtRisk(Set<String> nodes, ClusterSnapshot cluster, boolean 
       return Optional.empty();
     }
 
-    var isTwinOnly = clusters.getFirst().heldOnlyBy(nodes).equals(Tally.ZERO);
-    return Optional.of(new UpdatesAtRisk(nodes, losing.getFirst(), isTwinOnly));
+    var isOtherSideOnly = clusters.getFirst().heldOnlyBy(nodes).equals(Tally.ZERO);
+    return Optional.of(new UpdatesAtRisk(nodes, losing.getFirst(), isOtherSideOnly));
   }
 
   public String text() {
@@ -49,7 +49,7 @@ public record UpdatesAtRisk(Set<String> nodes, ClusterSnapshot cluster, boolean 
                 PnOperations.join(isHolder.getOrDefault(true, List.of())));
           }
         };
-    return isTwinOnly ? TEXTS.get("loss.beside", held) : held;
+    return isOtherSideOnly ? TEXTS.get("loss.beside", held) : held;
   }
 
   private static String cartUpdates(ClusterSnapshot cluster, PnCounter safe, PnCounter atRisk) {

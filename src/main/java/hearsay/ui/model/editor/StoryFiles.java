@@ -17,7 +17,7 @@ import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.mode.UnsavedWork;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.steps.StoryPlayer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ public record StoryFiles(
     RunController run,
     StoryPlayer player,
     StoryEditor editor,
-    Sessions sessions,
+    Recordings recordings,
     Confirmation confirmation,
     Captions captions,
     Notices notices) {
@@ -59,7 +59,7 @@ public record StoryFiles(
 
   /// Reads a story in the background, and plays it. A wrong one is offered for editing.
   public void open(Path file) {
-    sessions.open(file, _ -> load(file));
+    recordings.open(file, _ -> load(file));
   }
 
   /// Reads a story on a background thread, and returns the action that plays it.
@@ -75,7 +75,7 @@ public record StoryFiles(
 
   /// Plays a story that was read from `file`, where [#save] then writes it.
   public void play(Lecture story, Path file) {
-    sessions.activity().addRecentFile(file);
+    recordings.activity().addRecentFile(file);
     player.play(
         story,
         () -> {},
@@ -84,8 +84,8 @@ public record StoryFiles(
   }
 
   private void offerRepair(Path file, String text, StoryException wrong) {
-    sessions.activity().addRecentFile(file);
-    var notice = Sessions.unopened(file, wrong.summary());
+    recordings.activity().addRecentFile(file);
+    var notice = Recordings.unopened(file, wrong.summary());
     notices.add(
         editor.isAvailable()
             ? new Notice(
@@ -112,7 +112,7 @@ public record StoryFiles(
   public void save(SaveDialogs dialogs) {
     run.submit(() -> {
       if (savesRecording()) {
-        sessions.save(dialogs);
+        recordings.save(dialogs);
       } else if (hasText(dialogs)) {
         inOwnFile(editor.document(), dialogs, () -> {}, this::write);
       }
@@ -139,7 +139,7 @@ public record StoryFiles(
   private void inChosenFile(
       StoryDocument document, SaveDialogs dialogs, Runnable then, Consumer<Request> write) {
     var own = Optional.ofNullable(document.file);
-    own.ifPresent(sessions.activity()::useDirectoryOf);
+    own.ifPresent(recordings.activity()::useDirectoryOf);
     var name = own.map(StoryFile::baseName).orElse("demo");
     dialogs.chooseFile(
         name + StoryFile.EXTENSION,
@@ -190,7 +190,7 @@ public record StoryFiles(
   }
 
   private void offerRecording(Phrase why, SaveDialogs dialogs) {
-    confirmation.ask(why, TEXTS.phrase("save.recording"), () -> sessions.save(dialogs));
+    confirmation.ask(why, TEXTS.phrase("save.recording"), () -> recordings.save(dialogs));
   }
 
   /// Asks before steps that the editor has not shown change the middle of a scene in the file.
@@ -248,7 +248,7 @@ public record StoryFiles(
     var message = content.message.apply(file);
     boolean isTyped = !content.text.equals(content.applied);
     boolean losesEdits = document.isFileAhead && !isTyped;
-    sessions.write(
+    recordings.write(
         file,
         _ -> {
           if (!request.mayReplace && Files.exists(file)) {
@@ -268,7 +268,7 @@ public record StoryFiles(
             document.file = file;
             document.isFileAhead = isTyped && editor.isEdited();
             document.markKept(content.applied);
-            sessions.activity().addRecentFile(file);
+            recordings.activity().addRecentFile(file);
             confirmation.dismiss(); // it may be about unsaved edits
             captions.offer(message, new Caption.ShowFile(file));
             content.omission.ifPresent(why ->
@@ -301,7 +301,7 @@ public record StoryFiles(
     if (draft.dependsOnTiming()) {
       parts.add(Texts.of(StoryPlayer.class).get("story.timing"));
     }
-    if (!sessions.unsavedBookmarks().isEmpty()) {
+    if (!recordings.unsavedBookmarks().isEmpty()) {
       parts.add(TEXTS.get("saved.bookmarks"));
     }
     return parts.toString();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// What the Gossip panel shows, and when it opens by itself. Application thread only.
 public final class GossipViewModel {
   private final PaneChoice panes;
-  private final Comparison twin;
+  private final Comparison comparison;
   private final ShownPresentation presentation;
   private final LinkCommands links;
   private final SimulatedMeans means;
@@ -42,12 +42,12 @@ public final class GossipViewModel {
   /// @param executor runs the simulations and the earlier scenes
   public GossipViewModel(
       PaneChoice panes,
-      Comparison twin,
+      Comparison comparison,
       ShownPresentation presentation,
       LinkCommands links,
       Executor executor) {
     this.panes = panes;
-    this.twin = twin;
+    this.comparison = comparison;
     this.presentation = presentation;
     this.links = links;
     means = new SimulatedMeans(executor);
@@ -76,7 +76,8 @@ public final class GossipViewModel {
     series = history.follow(script, snapshot, presentation.get().lesson().isPresent());
     boolean hasRounds = snapshot.rounds().isOn() || hasRoundsLater(run);
     // A lesson and two clusters leave no room for the panel.
-    boolean isCrowded = presentation.get().lesson().isPresent() && twin.snapshot().isPresent();
+    boolean isCrowded =
+        presentation.get().lesson().isPresent() && comparison.snapshot().isPresent();
     if (series != before
         || (hasRounds && !hadRounds)
         || (entersStoryScene && !hasRounds)
@@ -98,14 +99,17 @@ public final class GossipViewModel {
     if (!shown.rounds().isOn() || presentation.hides(Concealed.TRAFFIC)) {
       return List.of();
     }
-    return twin.snapshot().map(this::curvesBeside).orElseGet(() -> history.curves(earlier.ready()));
+    return comparison
+        .snapshot()
+        .map(this::curvesBeside)
+        .orElseGet(() -> history.curves(earlier.ready()));
   }
 
   private List<ShownCurve> curvesBeside(ClusterSnapshot other) {
     boolean isRace = !shown.rounds().mode().equals(other.rounds().mode());
     return Stream.concat(
-            latest(shown.rounds(), isRace ? "" : twin.mainTitle()),
-            latest(other.rounds(), isRace ? "" : twin.otherTitle()))
+            latest(shown.rounds(), isRace ? "" : comparison.mainTitle()),
+            latest(other.rounds(), isRace ? "" : comparison.otherTitle()))
         .toList();
   }
 

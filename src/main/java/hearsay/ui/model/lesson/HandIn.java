@@ -2,7 +2,7 @@ package hearsay.ui.model.lesson;
 
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.SavedAnswers;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.work.SavedAttempt.Seed;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
@@ -47,7 +47,7 @@ public final class HandIn {
   }
 
   /// Returns the task that writes the answers.
-  public Sessions.ExportTask saver(Lessons.View.Playing playing, Path file) {
+  public Recordings.ExportTask saver(Lessons.View.Playing playing, Path file) {
     var answers = answers(playing);
     var typedSeed = seed.typed();
     return _ -> {

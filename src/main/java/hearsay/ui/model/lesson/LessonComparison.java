@@ -16,7 +16,7 @@ import hearsay.teach.lesson.record.WhatIf;
 import hearsay.teach.lesson.vote.ClassVote;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.lesson.Lessons.View;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.setup.Comparison;
 import hearsay.ui.model.task.BackgroundWork;
 import java.math.BigInteger;
@@ -46,8 +46,8 @@ public final class LessonComparison {
   private static final long SEED = 1;
 
   private final Timeline timeline;
-  private final Sessions sessions;
-  private final Comparison twin;
+  private final Recordings recordings;
+  private final Comparison comparison;
   private final Consumer<Runnable> press;
   private final ReadOnlyObjectWrapper<@Nullable Option> shown = new ReadOnlyObjectWrapper<>();
 
@@ -66,11 +66,11 @@ public final class LessonComparison {
   private String progressText = "";
 
   public LessonComparison(
-      Timeline timeline, Sessions sessions, Comparison twin, Consumer<Runnable> press) {
+      Timeline timeline, Recordings recordings, Comparison comparison, Consumer<Runnable> press) {
     this.press = press;
     this.timeline = timeline;
-    this.sessions = sessions;
-    this.twin = twin;
+    this.recordings = recordings;
+    this.comparison = comparison;
   }
 
   /// The answer whose what-if scenario is shown; null if none is.
@@ -126,7 +126,7 @@ public final class LessonComparison {
     var real = isPast ? journals.get(page - earlierPages) : timeline.journal();
     var end = Math.max(real.begin(), isPast ? visit.leftAt() : real.end());
     progressText = TEXTS.get("world.making");
-    sessions.make(
+    recordings.make(
         progressText,
         progress -> {
           var whatIf =
@@ -134,7 +134,7 @@ public final class LessonComparison {
           return LessonRun.record(whatIf.scriptFor(option.scenario()), SEED, progress);
         },
         journal -> {
-          twin.compare(journal, () -> TEXTS.get("world.real"), () -> TEXTS.get("world"));
+          comparison.compare(journal, () -> TEXTS.get("world.real"), () -> TEXTS.get("world"));
           shown.set(option);
         },
         TEXTS.get("world.failed"));
@@ -142,11 +142,11 @@ public final class LessonComparison {
 
   public void leave() {
     changes.incrementAndGet();
-    if (!progressText.isEmpty() && sessions.progressProperty().get().startsWith(progressText)) {
-      sessions.cancel();
+    if (!progressText.isEmpty() && recordings.progressProperty().get().startsWith(progressText)) {
+      recordings.cancel();
     }
     if (shown.get() != null) {
-      twin.end();
+      comparison.end();
       shown.set(null);
     }
   }
@@ -173,7 +173,7 @@ public final class LessonComparison {
     if (journal.equals(timeline.liveRun().journal())) {
       timeline.seek(timeline.liveRun(), position);
     } else {
-      sessions.showEnd(
+      recordings.showEnd(
           () -> TEXTS.get("world.earlier"), journal.recordedUntil(position), List.of());
     }
   }
@@ -193,7 +193,7 @@ public final class LessonComparison {
           Runnable show =
               () -> {
                 if (changes.get() == wanted) {
-                  sessions.showEnd(() -> TEXTS.get("world.model"), journal, List.of());
+                  recordings.showEnd(() -> TEXTS.get("world.model"), journal, List.of());
                 }
               };
           return () -> press.accept(show); // an earlier press may still leave the lesson

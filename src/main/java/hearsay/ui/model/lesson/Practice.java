@@ -4,8 +4,8 @@ import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
 import hearsay.teach.practice.Marking;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.work.Entry;
@@ -36,7 +36,7 @@ public final class Practice {
   private final ReadOnlyObjectWrapper<@Nullable Attempt> attempt = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyObjectWrapper<@Nullable Marking> marking = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyStringWrapper failure = new ReadOnlyStringWrapper("");
-  private Topic topic = Topic.LAMPORT;
+  private PracticeTopic topic = PracticeTopic.LAMPORT;
   private Difficulty difficulty = Difficulty.EASY;
 
   /// The problems that [#another] shows before it draws random ones.
@@ -75,7 +75,7 @@ public final class Practice {
     return failure.getReadOnlyProperty();
   }
 
-  public Topic topic() {
+  public PracticeTopic topic() {
     return topic;
   }
 
@@ -84,7 +84,7 @@ public final class Practice {
   }
 
   /// Returns how many different problems of a topic were solved without help.
-  public long solved(Topic wanted) {
+  public long solved(PracticeTopic wanted) {
     return recent(wanted)
         .filter(SavedProblem::isSolvedUnaided)
         .map(SavedProblem::problem)
@@ -103,14 +103,19 @@ public final class Practice {
   public void open() {
     if (attempt.get() == null && !isLoading()) {
       open(
-          stored.get().problems().findFirst().flatMap(it -> Topic.parse(it.topic())).orElse(topic));
+          stored
+              .get()
+              .problems()
+              .findFirst()
+              .flatMap(it -> PracticeTopic.parse(it.topic()))
+              .orElse(topic));
     }
     modes.practise(null);
   }
 
   /// Shows the last problem of a topic again or, if that is solved, a new one as difficult. A topic
   /// begins with an easy one.
-  public void open(Topic wanted) {
+  public void open(PracticeTopic wanted) {
     choose(
         wanted,
         recent(wanted)
@@ -120,7 +125,7 @@ public final class Practice {
   }
 
   /// Shows the last problem of this kind again or, if that is solved, a new one.
-  public void choose(Topic wanted, Difficulty size) {
+  public void choose(PracticeTopic wanted, Difficulty size) {
     if (wanted != topic || size != difficulty || problem().isEmpty() || isSolved()) {
       topic = wanted;
       difficulty = size;
@@ -134,12 +139,12 @@ public final class Practice {
     modes.practise(null);
   }
 
-  private Stream<SavedProblem> recent(Topic wanted) {
+  private Stream<SavedProblem> recent(PracticeTopic wanted) {
     return stored.get().problems().filter(it -> it.topic().equals(wanted.keyword()));
   }
 
   /// Opens the first problem of a [Problem#series].
-  public void open(Topic wanted, Difficulty size, String seed, int count) {
+  public void open(PracticeTopic wanted, Difficulty size, String seed, int count) {
     topic = wanted;
     difficulty = size;
     series = Problem.series(topic, difficulty, seed, count).iterator();

@@ -10,7 +10,7 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.mode.SaveDialogs;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.StudentWork;
 import hearsay.ui.model.work.WorkLog;
@@ -26,7 +26,7 @@ public final class ProgressFiles {
   private final StudentWork work;
   private final HandIn handIn;
   private final Study study;
-  private final Sessions sessions;
+  private final Recordings recordings;
   private final Captions captions;
   private final Notices notices;
 
@@ -37,13 +37,13 @@ public final class ProgressFiles {
       StudentWork work,
       HandIn handIn,
       Study study,
-      Sessions sessions,
+      Recordings recordings,
       Captions captions,
       Notices notices) {
     this.work = work;
     this.handIn = handIn;
     this.study = study;
-    this.sessions = sessions;
+    this.recordings = recordings;
     this.captions = captions;
     this.notices = notices;
   }
@@ -60,7 +60,7 @@ public final class ProgressFiles {
         file -> {
           var progress = study.progress(handIn.studentProperty().get().strip());
           var entries = work.get().entries();
-          sessions.export(
+          recordings.export(
               file,
               _ -> {
                 AtomicFile.write(

@@ -5,12 +5,12 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.event.Link;
 import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.ExplainedClaim;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.NewcomerClaim;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.counter.CounterClaim;
 import hearsay.ui.model.narration.custom.CustomClaim;
@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public record Status(
     Claim headline,
     Optional<Claim> line,
-    Topic lineTopic,
+    ClaimKind lineTopic,
     List<Claim> totals,
     Map<String, Badge> badges,
     List<Link> heal,
@@ -52,7 +52,7 @@ public record Status(
     return new Status(
         headline,
         line,
-        Topic.DETAILS,
+        ClaimKind.DETAILS,
         List.of(),
         badges,
         List.of(),
@@ -117,7 +117,7 @@ public record Status(
           ? text.text() + ". " + text.detail()
           : isHeadline ? "" : text.text();
     }
-    if (lineTopic == Topic.INSIDE_DETAILS && headline instanceof InsideClaim it) {
+    if (lineTopic == ClaimKind.INSIDE_DETAILS && headline instanceof InsideClaim it) {
       return it.isRoutine() ? "" : text.text() + ". " + text.detail();
     }
     var isStep = line.filter(ManualClaim.class::isInstance).isPresent();

@@ -14,6 +14,7 @@ import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.cart.CartNarrator;
 import hearsay.ui.model.narration.claim.Audience;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.ClusterClaim.NoQuorum;
 import hearsay.ui.model.narration.claim.DataNarrator;
@@ -22,7 +23,6 @@ import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.claim.NewcomerClaim;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.clock.ClockText;
 import hearsay.ui.model.narration.counter.Convergence;
 import hearsay.ui.model.narration.counter.CounterNarrator;
@@ -44,8 +44,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/// The pure function from a [StatusInput] to its [Status]. It says when the claim of each [Topic]
-/// holds.
+/// The pure function from a [StatusInput] to its [Status]. It says when the claim of each
+/// [ClaimKind] holds.
 final class StatusRules {
   private final StatusInput situation;
   private final ClusterSnapshot now;
@@ -89,7 +89,7 @@ final class StatusRules {
     return (kind == Kind.CONVERGED || kind == Kind.IN_PROGRESS)
         && recent.request().isEmpty()
         && now.requests().waiting().isEmpty()
-        && data.claim(Topic.UNCONFIRMED_LOSS).isEmpty();
+        && data.claim(ClaimKind.UNCONFIRMED_LOSS).isEmpty();
   }
 
   static Status apply(StatusInput situation) {
@@ -103,7 +103,7 @@ final class StatusRules {
     }
     // A question may depend on the rule, and a preset may have hidden the toolbar.
     var setup =
-        narrator(situation).claim(Topic.SETUP).filter(_ -> !audience.hides(Concealed.SETUP));
+        narrator(situation).claim(ClaimKind.SETUP).filter(_ -> !audience.hides(Concealed.SETUP));
     return Status.of(new ClusterClaim.Withheld(), setup, badges, names);
   }
 
@@ -149,8 +149,8 @@ final class StatusRules {
   }
 
   private Status status() {
-    var verdict = data.claim(Topic.VERDICT).orElseThrow();
-    var headline = first(Topic::isHeadline, verdict).getValue();
+    var verdict = data.claim(ClaimKind.VERDICT).orElseThrow();
+    var headline = first(ClaimKind::isHeadline, verdict).getValue();
     if (event.isPresent()) {
       return describe(event.get(), headline);
     }
@@ -164,13 +164,13 @@ final class StatusRules {
     if (!counts.text().isEmpty()) {
       totals.add(counts);
     }
-    if (chosen.getKey() != Topic.LINK_CHANGE) {
+    if (chosen.getKey() != ClaimKind.LINK_CHANGE) {
       links.map(LinkClaim::brief).ifPresent(totals::add);
     }
     return status(headline, line, chosen.getKey(), totals);
   }
 
-  private Status status(Claim headline, Claim line, Topic lineTopic, List<Claim> totals) {
+  private Status status(Claim headline, Claim line, ClaimKind lineTopic, List<Claim> totals) {
     return new Status(
         headline,
         Optional.of(line),
@@ -206,7 +206,7 @@ final class StatusRules {
     var headline = isTrouble ? trouble : news.isPresent() ? latest.unchanged() : latest.headline();
     var line = news.orElse(isTrouble ? latest.headline() : latest.working());
     var totals = links.filter(it -> !it.equals(line)).<Claim>map(LinkClaim::brief);
-    return status(headline, line, Topic.STEP_EFFECT, totals.stream().toList());
+    return status(headline, line, ClaimKind.STEP_EFFECT, totals.stream().toList());
   }
 
   private Optional<Claim> faultAfter(long position) {
@@ -230,14 +230,14 @@ final class StatusRules {
     var isCountShown =
         headline instanceof ManualClaim.Step && headline.kind() == Kind.AWAITING_USER;
     return Stream.concat(
-            data.claim(Topic.LOSS).filter(_ -> isLossUnnamed).stream(),
+            data.claim(ClaimKind.LOSS).filter(_ -> isLossUnnamed).stream(),
             when(isCountShown, new ManualClaim.Waiting(now.waiting().size())).stream())
         .toList();
   }
 
   /// The last topic of the headline always holds, and so does that of the line.
-  private Map.Entry<Topic, Claim> first(Predicate<Topic> isCandidate, Claim headline) {
-    return Stream.of(Topic.values())
+  private Map.Entry<ClaimKind, Claim> first(Predicate<ClaimKind> isCandidate, Claim headline) {
+    return Stream.of(ClaimKind.values())
         .filter(isCandidate)
         .flatMap(topic -> claim(topic, headline).map(it -> Map.entry(topic, it)).stream())
         .findFirst()
@@ -245,7 +245,7 @@ final class StatusRules {
   }
 
   /// @param headline the chosen headline or, while it is being chosen, the verdict
-  private Optional<Claim> claim(Topic topic, Claim headline) {
+  private Optional<Claim> claim(ClaimKind topic, Claim headline) {
     var isSound = kind == Kind.CONVERGED || kind == Kind.IN_PROGRESS;
     var isPartitioned = kind == Kind.PARTITIONED && now.groups().size() > 1;
     var isHealed = isMerging() && now.groups().size() == 1;
@@ -275,7 +275,7 @@ final class StatusRules {
               now.isManual() ? new ManualClaim.Unconverged(now.waiting().size()) : headline);
       case WAITING_REQUEST -> newest(now.requests().waiting().stream());
       case NO_PROMISE_BROKEN ->
-          data.claim(Topic.UNCONFIRMED_LOSS).map(_ -> new ClusterClaim.NoPromiseBroken());
+          data.claim(ClaimKind.UNCONFIRMED_LOSS).map(_ -> new ClusterClaim.NoPromiseBroken());
       case INVITATION -> data.claim(topic).filter(_ -> audience.isFree());
       case NO_UPDATES -> when(isUntouched(), new ClusterClaim.NoUpdates());
 
@@ -288,7 +288,7 @@ final class StatusRules {
       case STEP_EFFECT -> manual.map(it -> it.withVersion(it.line(headline)));
       case MERGE_AFTER_HEAL ->
           isHealed && !recent.isRequestNewer() && linkChange(headline).isEmpty()
-              ? data.claim(Topic.MERGE)
+              ? data.claim(ClaimKind.MERGE)
               : Optional.empty();
       case REQUEST -> request(headline);
 
@@ -321,7 +321,7 @@ final class StatusRules {
   /// Why a node is still behind matters more than what a message did at another node.
   private boolean isWaitExplained() {
     return SpreadNarrator.dependsOnAntiEntropy(situation)
-        && data.claim(Topic.SPREAD).filter(ClusterClaim.Narrated.class::isInstance).isPresent();
+        && data.claim(ClaimKind.SPREAD).filter(ClusterClaim.Narrated.class::isInstance).isPresent();
   }
 
   /// A change of links takes the line unless something more important needs explaining. It then
@@ -329,9 +329,9 @@ final class StatusRules {
   private Optional<Claim> linkChange(Claim headline) {
     return links
         .filter(it -> !needsExplanation(headline) && !yieldsToMerge(it))
-        .filter(_ -> claim(Topic.SPREAD, headline).isEmpty())
+        .filter(_ -> claim(ClaimKind.SPREAD, headline).isEmpty())
         .map(it ->
-            claim(Topic.RECONNECTED, headline)
+            claim(ClaimKind.RECONNECTED, headline)
                 .filter(_ -> isHeal(it))
                 .map(it::followedBy)
                 .orElse(it));
@@ -352,7 +352,7 @@ final class StatusRules {
     var isOutcome = !now.rule().isStateBasedCounter() && kind != Kind.IN_PROGRESS;
     return (joinsSides || isOutcome)
         && (recent.links().isMergeNewer() || hasArrival)
-        && data.claim(Topic.MERGE).isPresent();
+        && data.claim(ClaimKind.MERGE).isPresent();
   }
 
   private static boolean isHeal(LinkClaim claim) {
@@ -435,7 +435,7 @@ final class StatusRules {
   }
 
   private boolean isUntouched() {
-    return data.claim(Topic.INVITATION).isPresent();
+    return data.claim(ClaimKind.INVITATION).isPresent();
   }
 
   /// A crash is left to the headline if that says what the crash has done to the data.

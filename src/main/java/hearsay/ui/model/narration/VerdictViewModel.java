@@ -6,7 +6,7 @@ import hearsay.base.text.ProcessNames;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.ui.model.format.JournalTimes;
-import hearsay.ui.model.narration.claim.Topic;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.Map;
@@ -36,7 +36,7 @@ public final class VerdictViewModel {
   private final BooleanProperty whyShown = new SimpleBooleanProperty();
   private final ReadOnlyObjectWrapper<Boolean> hidden = new ReadOnlyObjectWrapper<>(false);
 
-  private final ReadOnlyObjectWrapper<Topic> lineTopic =
+  private final ReadOnlyObjectWrapper<ClaimKind> lineTopic =
       new ReadOnlyObjectWrapper<>(Status.NONE.lineTopic());
   private final BooleanProperty compared = new SimpleBooleanProperty();
   private final BooleanProperty covered = new SimpleBooleanProperty();
@@ -58,7 +58,7 @@ public final class VerdictViewModel {
     return shown.names();
   }
 
-  public ReadOnlyObjectProperty<Topic> lineTopicProperty() {
+  public ReadOnlyObjectProperty<ClaimKind> lineTopicProperty() {
     return lineTopic.getReadOnlyProperty();
   }
 

@@ -150,7 +150,7 @@ public record Presentation(
     return new Presentation(
         press,
         story
-            .interlude()
+            .unwrittenPress()
             .map(it -> new Words(it, Press.Kind.SCENE))
             .or(() -> story.refusal().map(Presentation::refused))
             .or(() -> press.flatMap(it -> wordsOf(it, story.isAdapted()))),

@@ -28,7 +28,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
   /// @param hasLaterQuestion whether a later scene asks a question
   /// @param next what *Next* will do
   /// @param refusal why the next step has been refused, if it has
-  /// @param interlude the text of the [hearsay.run.UnwrittenPress] shown, if any
+  /// @param unwrittenPress the text of the [hearsay.run.UnwrittenPress] shown, if any
   public record InStory(
       List<Press> presses,
       Optional<Press.Question> question,
@@ -39,7 +39,7 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
       boolean hasLaterQuestion,
       Presentation.Next next,
       Optional<String> refusal,
-      Optional<String> interlude) {
+      Optional<String> unwrittenPress) {
 
     public InStory {
       presses = List.copyOf(presses);
@@ -77,12 +77,12 @@ public record ShownPlace(InStory story, Lessons.View lesson, boolean isWhatIf, b
                   : Presentation.Next.UNPLANNED,
           outline.refusal(),
           script
-              .interlude()
+              .unwrittenPress()
               .map(it ->
                   run.journal()
                       .latest()
                       .names()
-                      .in(() -> InterludeText.of(it, outline.hasWords()))));
+                      .in(() -> UnwrittenPressText.of(it, outline.hasWords()))));
     }
   }
 

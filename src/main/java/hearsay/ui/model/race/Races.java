@@ -29,7 +29,7 @@ public final class Races {
   private static final Texts TEXTS = Texts.of(Races.class);
 
   private final RunController run;
-  private final Comparison twin;
+  private final Comparison comparison;
   private final ShownPresentation presentation;
   private final ClusterChoice choice;
   private final OperationCommands operations;
@@ -49,13 +49,13 @@ public final class Races {
 
   public Races(
       RunController run,
-      Comparison twin,
+      Comparison comparison,
       ShownPresentation presentation,
       ClusterChoice choice,
       OperationCommands operations,
       Captions captions) {
     this.run = run;
-    this.twin = twin;
+    this.comparison = comparison;
     this.presentation = presentation;
     this.choice = choice;
     this.operations = operations;
@@ -102,7 +102,9 @@ public final class Races {
   /// Follows the moment shown, once the other side of a comparison shows the same.
   public void onFrame(ClusterSnapshot shown) {
     var now =
-        Stream.concat(Stream.of(shown), twin.snapshot().filter(_ -> twin.isRunning()).stream())
+        Stream.concat(
+                Stream.of(shown),
+                comparison.snapshot().filter(_ -> comparison.isRunning()).stream())
             .toList();
     if (!isSame(now, sides)) {
       sides = now;
@@ -192,7 +194,7 @@ public final class Races {
   private List<String> names() {
     var modes = sides.stream().map(it -> it.rounds().mode()).toList();
     return modes.getFirst().equals(modes.getLast())
-        ? List.of(twin.mainTitle(), twin.otherTitle())
+        ? List.of(comparison.mainTitle(), comparison.otherTitle())
         : modes.stream()
             .map(it -> it.stops() ? TEXTS.get("mongering") : GossipText.of(it.style()))
             .toList();

@@ -46,7 +46,7 @@ public final class ClusterChoice {
   private static final int MAX_NAME_LENGTH = 22;
 
   private final RunController run;
-  private final Comparison twin;
+  private final Comparison comparison;
   private final CommandGate gate;
   private final ClusterShape shape;
   private final ConsistencyChoice consistency;
@@ -67,14 +67,14 @@ public final class ClusterChoice {
 
   public ClusterChoice(
       RunController run,
-      Comparison twin,
+      Comparison comparison,
       CommandGate gate,
       Captions captions,
       Notices notices,
       PaceControl pace,
       Rule savedRule) {
     this.run = run;
-    this.twin = twin;
+    this.comparison = comparison;
     this.gate = gate.requiring(Control.EVERYTHING);
     shape = new ClusterShape(run, gate, captions, notices, this::askForNodes);
     gossip = new GossipChoice(run, gate, captions);
@@ -164,7 +164,7 @@ public final class ClusterChoice {
   }
 
   /// Plays the scene again with a comparison cluster beside the main cluster.
-  public void askFor(TwinVariant variant) {
+  public void askFor(ComparisonVariant variant) {
     ifReplaceable(() -> run.compare(variant));
   }
 
@@ -172,7 +172,7 @@ public final class ClusterChoice {
   public void askForRace(GossipMode own, GossipStyle other) {
     ifReplaceable(() -> {
       if (gossip.canChangeTo(own)) {
-        run.compare(run.setup().withGossipMode(own), TwinVariant.of(other));
+        run.compare(run.setup().withGossipMode(own), ComparisonVariant.of(other));
       }
     });
   }
@@ -188,7 +188,8 @@ public final class ClusterChoice {
       if (run.comparison()
           .filter(it -> it.mainSettings(wanted).isLogged() != wanted.isLogged())
           .isPresent()) {
-        captions.showText(TEXTS.phrase("choice.log.twin", twin.otherTitle(), isLogged ? 1 : 0));
+        captions.showText(
+            TEXTS.phrase("choice.log.twin", comparison.otherTitle(), isLogged ? 1 : 0));
       } else {
         vary(wanted, change);
       }
@@ -271,12 +272,12 @@ public final class ClusterChoice {
   }
 
   /// Ends the comparison. Asks for confirmation first if a running cluster's history would be lost.
-  public void askToEndTwin() {
-    if (twin.isRunning()) {
+  public void askToEndComparison() {
+    if (comparison.isRunning()) {
       gate.confirmation()
-          .ask(TEXTS.phrase("beside.ending"), TEXTS.phrase("beside.ending.yes"), twin::end);
+          .ask(TEXTS.phrase("beside.ending"), TEXTS.phrase("beside.ending.yes"), comparison::end);
     } else {
-      twin.end();
+      comparison.end();
     }
   }
 
@@ -383,8 +384,8 @@ public final class ClusterChoice {
 
   /// Ends a comparison in which both clusters run the user's rule, and differ in their network.
   public void endComparisonOfSameRule() {
-    if (twin.engine().filter(other -> other.settings().rule().isCustom()).isPresent()) {
-      twin.end();
+    if (comparison.engine().filter(other -> other.settings().rule().isCustom()).isPresent()) {
+      comparison.end();
     }
   }
 
@@ -409,7 +410,7 @@ public final class ClusterChoice {
     }
     captions.clear();
     if (run.script().live().scene().kind() != Scene.Kind.LESSON) {
-      var rules = TwinVariant.Aspect.RULE.text(settings);
+      var rules = ComparisonVariant.Aspect.RULE.text(settings);
       if (settings.gossipMode().hasRounds()) {
         rules += " · " + StepText.of(new Step.SetGossip(settings.gossipMode()));
       }

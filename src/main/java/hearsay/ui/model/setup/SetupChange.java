@@ -4,7 +4,7 @@ import hearsay.base.text.Phrase;
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.node.InjectedBug;
-import hearsay.ui.model.setup.TwinVariant.Aspect;
+import hearsay.ui.model.setup.ComparisonVariant.Aspect;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,13 +47,13 @@ record SetupChange(ClusterSettings before, ClusterSettings after) {
   }
 
   /// The comparison that shows the old setup beside the new one, if there is one.
-  Optional<TwinVariant> comparison() {
+  Optional<ComparisonVariant> comparison() {
     var variant =
         before.rule() == after.rule() && before.bug() == after.bug()
-            ? TwinVariant.ofOtherLog()
+            ? ComparisonVariant.ofOtherLog()
             : before.bug() == InjectedBug.NONE
-                ? TwinVariant.of(before.rule())
-                : TwinVariant.of(before.bug());
+                ? ComparisonVariant.of(before.rule())
+                : ComparisonVariant.of(before.bug());
     return Optional.of(variant).filter(it -> !before.rule().isCustom() && it.suits(after));
   }
 }

@@ -7,8 +7,8 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Settling;
-import hearsay.run.Interlude;
 import hearsay.run.StepTargets;
+import hearsay.run.UnwrittenPress;
 import hearsay.ui.model.command.CommandGate;
 import hearsay.ui.model.command.MessageCommands;
 import hearsay.ui.model.command.PaceControl;
@@ -40,7 +40,8 @@ public record AfterLastStep(
   Move move(Runnable showEnd) {
     var outline = timeline.script().outline();
     boolean isLecture = timeline.run().scene().isStory() && outline.hasWords();
-    boolean hasEnded = timeline.script().interlude().equals(Optional.of(Interlude.End.OF_STORY));
+    boolean hasEnded =
+        timeline.script().unwrittenPress().equals(Optional.of(UnwrittenPress.End.OF_STORY));
     var end = new Move(TEXTS.phrase(hasEnded ? "notes.ended" : "notes.end"), showEnd);
     var now = timeline.run().journal().latest();
     var oldest = now.waiting().stream().filter(it -> canArriveOnAllSides(it, now)).findFirst();

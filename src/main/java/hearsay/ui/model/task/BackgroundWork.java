@@ -3,7 +3,7 @@ package hearsay.ui.model.task;
 import hearsay.base.concurrent.SerialExecutor;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionException;
+import hearsay.journal.file.RecordingException;
 import hearsay.run.Callback;
 import hearsay.run.RunController;
 import hearsay.story.StoryException;
@@ -185,7 +185,7 @@ public final class BackgroundWork {
     return switch (cause) {
       case NoSuchFileException missing -> TEXTS.get("session.missing", missing.getFile());
       case IOException trouble -> AtomicFile.reason(trouble);
-      case StoryException _, SessionException _, IllegalArgumentException _, OutOfMemoryError _ ->
+      case StoryException _, RecordingException _, IllegalArgumentException _, OutOfMemoryError _ ->
           String.valueOf(cause.getMessage());
       default -> {
         LOG.warn("A file task failed: {}", cause.toString());

@@ -524,7 +524,7 @@ public final class LabKeys {
       viewModel.operations().disarm();
     } else if (viewModel.selection().clearHighlight()
         || viewModel.inspector().leave()
-        || viewModel.twin().clearSelection()
+        || viewModel.comparison().clearSelection()
         || viewModel.panes().restoreLayout()) {
       return;
     } else if (viewModel.lessons().comparison().shownProperty().get() != null) {

@@ -124,7 +124,7 @@ public final class BarController {
     Stream.<Observable>of(
             lab.appearance().hiddenProperty(),
             lab.appearance().stageProperty(),
-            lab.twin().shownProperty(),
+            lab.comparison().shownProperty(),
             lab.lessons().viewProperty(),
             lab.study().scenes().watchingProperty(),
             lab.presentation().hiding(Concealed.SETUP),
@@ -342,7 +342,7 @@ public final class BarController {
     Stream.of(paceBox, manualBox).forEach(box -> Visibility.set(box, !hidden.contains("pace")));
     Visibility.set(stageSwitch, !hidden.contains("stage"));
     // A comparison adds a control, and its halves are too small for Inside.
-    var isCrowded = lab.twin().shownProperty().get() != null;
+    var isCrowded = lab.comparison().shownProperty().get() != null;
     var isInside = lab.appearance().stageProperty().get() == StageView.INSIDE;
     Visibility.set(stageInside, !hidden.contains("architecture") && (isInside || !isCrowded));
     Styles.toggle(stageDiagram, "last", !stageInside.isVisible());

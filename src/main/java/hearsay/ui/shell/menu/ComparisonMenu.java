@@ -21,8 +21,8 @@ record ComparisonMenu(LabViewModel lab, ClusterMenus cluster) {
 
   List<MenuEntry> entries() {
     var choice = lab.choice();
-    if (lab.twin().shownProperty().get() != null) {
-      return List.of(Action.of("twin.end", choice::askToEndTwin));
+    if (lab.comparison().shownProperty().get() != null) {
+      return List.of(Action.of("twin.end", choice::askToEndComparison));
     } else if (lab.presentation().hides(Concealed.SETUP)) {
       return List.of();
     }
@@ -36,11 +36,11 @@ record ComparisonMenu(LabViewModel lab, ClusterMenus cluster) {
       entries.add(action(race(push, pull), () -> choice.askForRace(push, pull.style())));
     }
     var bugs = new ArrayList<MenuEntry>();
-    for (var variant : lab.twin().variants()) {
+    for (var variant : lab.comparison().variants()) {
       var other = variant.otherSettings(own);
       var label =
           other.gossipMode().equals(own.gossipMode())
-              ? lab.twin().label(variant)
+              ? lab.comparison().label(variant)
               : race(own.gossipMode(), other.gossipMode());
       boolean addsBug = other.bug() != InjectedBug.NONE && other.bug() != own.bug();
       (addsBug ? bugs : entries).add(action(label, () -> choice.askFor(variant)));

@@ -56,7 +56,7 @@ public final class EngineBanner extends HBox {
   /// because both clusters must receive the same updates.
   private void fill() {
     var items = new ArrayList<MenuItem>();
-    if (menus.lab().twin().shownProperty().get() == null) {
+    if (menus.lab().comparison().shownProperty().get() == null) {
       var abilities = engine.abilitiesProperty().get();
       items.add(item(TEXTS.get("engine.usual", abilities.name()), engine::askForDefaults));
       items.add(item(TEXTS.get("engine.fastest"), engine::askForFastest));

@@ -4,7 +4,7 @@ import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.story.Cue;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.export.page.PageOptions;
@@ -18,7 +18,7 @@ import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.history.Timeline;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.action.Action;
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 record ExportMenu(
     Timeline timeline,
     Appearance appearance,
-    Sessions sessions,
+    Recordings recordings,
     StoryFiles stories,
     MomentLinks moments,
     FileMenu files,
@@ -66,7 +66,7 @@ record ExportMenu(
   }
 
   private void exportPage() {
-    var session = sessionForExport();
+    var recording = recordingForExport();
     var stage = appearance.stageProperty().get();
     var diagram = stage.hasDiagram() ? visibleRange() : null;
     var labels = diagram == null ? Labelling.NONE : diagram.options().labels();
@@ -75,8 +75,8 @@ record ExportMenu(
             ? PageOptions.DEFAULT
             : new PageOptions(
                 stage.toCue(), diagram == null ? null : labels.kind(), labels.isBlank());
-    var page = new WindowPage(stories, sessions);
-    files.chooseExportFile(owner, page.fileName(), file -> page.export(session, options, file));
+    var page = new WindowPage(stories, recordings);
+    files.chooseExportFile(owner, page.fileName(), file -> page.export(recording, options, file));
   }
 
   /// Lists the view on the stage first. During a question, there is only the screenshot.
@@ -112,7 +112,7 @@ record ExportMenu(
         "window",
         ".png",
         file ->
-            sessions.export(
+            recordings.export(
                 file,
                 _ -> {
                   AtomicFile.write(file, out -> out.write(PngWriter.bytes(seen)));
@@ -158,7 +158,7 @@ record ExportMenu(
                 TEXTS.get("export." + keyword(format)),
                 "data",
                 "." + format.extension(),
-                file -> sessions.export(format, file)))
+                file -> recordings.export(format, file)))
         .toList();
   }
 
@@ -166,15 +166,15 @@ record ExportMenu(
     return value.name().toLowerCase(Locale.ROOT);
   }
 
-  /// Returns the session to export. For a large cluster, the session includes the current node
+  /// Returns the recording to export. For a large cluster, the recording includes the current node
   /// positions, so that the export matches the window.
-  private Session sessionForExport() {
-    var session = sessions.current();
-    var shown = session.journal().snapshotAt(timeline.positionProperty().get());
+  private Recording recordingForExport() {
+    var recording = recordings.current();
+    var shown = recording.journal().snapshotAt(timeline.positionProperty().get());
     return owner.getScene().lookup("#graph") instanceof GraphView graph
             && ClusterLayout.hasFreePlacement(shown)
-        ? session.withLayout(graph.places())
-        : session;
+        ? recording.withLayout(graph.places())
+        : recording;
   }
 
   private @Nullable VisibleRange visibleRange() {
@@ -194,8 +194,8 @@ record ExportMenu(
     var shown = timeline.positionProperty().get();
     var isDark = appearance.darkProperty().get();
     var from = Math.min(range.from(), range.to());
-    var title = files.includeCaption().get() ? sessions.pictureTitle() : null;
-    var session = sessionForExport();
+    var title = files.includeCaption().get() ? recordings.pictureTitle() : null;
+    var recording = recordingForExport();
     var options =
         new Options(
             view == View.DIAGRAM ? 0 : WIDTH,
@@ -218,11 +218,11 @@ record ExportMenu(
         view + " from " + from,
         "." + keyword(format),
         file ->
-            sessions.export(
+            recordings.export(
                 file,
                 progress ->
                     Stream.of(
-                            PictureExport.write(session, format, view, options, file, progress),
+                            PictureExport.write(recording, format, view, options, file, progress),
                             omission)
                         .filter(it -> !it.isEmpty())
                         .collect(Collectors.joining(" · "))));

@@ -4,7 +4,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.story.FileKind;
 import hearsay.story.StoryFile;
 import hearsay.teach.lesson.file.LessonFile;
@@ -18,7 +18,7 @@ import hearsay.ui.model.lesson.ProgressFiles;
 import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.ShownPresentation;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
 public final class FileMenu {
   private static final Texts TEXTS = Texts.of(FileMenu.class);
 
-  private final Sessions sessions;
+  private final Recordings recordings;
   private final StoryFiles stories;
   private final Lessons lessons;
   private final ProgressFiles progressFiles;
@@ -65,7 +65,7 @@ public final class FileMenu {
   private final BooleanProperty includeCaption = new SimpleBooleanProperty(true);
 
   public FileMenu(
-      Sessions sessions,
+      Recordings recordings,
       StoryFiles stories,
       Lessons lessons,
       ProgressFiles progressFiles,
@@ -73,7 +73,7 @@ public final class FileMenu {
       Timeline timeline,
       Appearance appearance,
       MomentLinks links) {
-    this.sessions = sessions;
+    this.recordings = recordings;
     this.stories = stories;
     this.lessons = lessons;
     this.progressFiles = progressFiles;
@@ -95,13 +95,13 @@ public final class FileMenu {
 
   ActionGroup menu(Window owner) {
     var saveKey = Shortcut.control(KeyCode.S);
-    BooleanSupplier hasRecording = () -> !sessions.recordingProperty().get().isEmpty();
+    BooleanSupplier hasRecording = () -> !recordings.recordingProperty().get().isEmpty();
     return ActionGroup.of(
         "menu.file",
         Action.of("file.new_story", stories.editor()::newStory)
             .enabledIf(stories.editor()::isAvailable),
         Action.of("file.open", () -> open(owner)).withKeys(Shortcut.control(KeyCode.O)),
-        ActionGroup.dynamic("file.recent", () -> recentFiles(sessions.activity().recentFiles())),
+        ActionGroup.dynamic("file.recent", () -> recentFiles(recordings.activity().recentFiles())),
         SEPARATOR,
         Action.of("file.save_story", () -> saveStory(owner))
             .withText(this::saveText)
@@ -115,7 +115,7 @@ public final class FileMenu {
                 () -> owner.fireEvent(new WindowEvent(owner, WindowEvent.WINDOW_CLOSE_REQUEST)))
             .withKeys(Shortcut.control(KeyCode.Q)),
         SEARCH_ONLY,
-        Action.of("file.close", sessions::close).enabledIf(hasRecording),
+        Action.of("file.close", recordings::close).enabledIf(hasRecording),
         Action.of("file.save_lesson", () -> saveAsLesson(owner)).enabledIf(this::canExportRun),
         Action.toggle("picture.caption", includeCaption));
   }
@@ -145,7 +145,7 @@ public final class FileMenu {
   }
 
   ExportMenu exports(Window owner) {
-    return new ExportMenu(timeline, appearance, sessions, stories, links, this, owner);
+    return new ExportMenu(timeline, appearance, recordings, stories, links, this, owner);
   }
 
   public void open(@Nullable Window owner) {
@@ -153,7 +153,7 @@ public final class FileMenu {
         dialog(
             TEXTS.get("open.title"),
             new ExtensionFilter(TEXTS.get("files.all"), "*"), // a story may have any name
-            sessionFiles(),
+            recordingFiles(),
             storyFiles(),
             lessonFiles(),
             filter(TEXTS.get("files.traces"), FileKind.TRACE));
@@ -168,13 +168,13 @@ public final class FileMenu {
   /// Opens a file according to its content. A rule is never run, but the user is told how to run
   /// it.
   public void open(Path file) {
-    sessions.open(
+    recordings.open(
         file,
         progress -> {
           var kind = FileKind.of(file);
           return switch (kind) {
             case STORY -> stories.load(file);
-            case RECORDING, TRACE, UNKNOWN -> sessions.load(file, progress);
+            case RECORDING, TRACE, UNKNOWN -> recordings.load(file, progress);
             case LESSON -> () -> openLesson(file);
             case PROGRESS -> progressFiles.load(file);
             case PRESET, RULE, DOCUMENT, PAGE -> throw new IOException(kind.advice(file));
@@ -184,7 +184,7 @@ public final class FileMenu {
 
   private void openLesson(Path file) {
     lessons.opener().open(file);
-    sessions.activity().addRecentFile(file);
+    recordings.activity().addRecentFile(file);
   }
 
   public void save(@Nullable Window owner) {
@@ -192,9 +192,10 @@ public final class FileMenu {
   }
 
   private void save(@Nullable Window owner, String title, Consumer<Path> then) {
-    var dialog = dialog(title, sessionFiles());
-    chooseSaveFile(dialog, "session" + SessionFile.EXTENSION, owner)
-        .ifPresent(file -> sessions.save(file, then.andThen(sessions.activity()::addRecentFile)));
+    var dialog = dialog(title, recordingFiles());
+    chooseSaveFile(dialog, "session" + RecordingFile.EXTENSION, owner)
+        .ifPresent(
+            file -> recordings.save(file, then.andThen(recordings.activity()::addRecentFile)));
   }
 
   /// Copies a command that opens the recording at the displayed time. An unsaved run is saved
@@ -224,18 +225,18 @@ public final class FileMenu {
     if (name.endsWith(StoryFile.EXTENSION)) {
       return dialog(TEXTS.get("save_story.title"), storyFiles());
     }
-    return name.endsWith(SessionFile.EXTENSION)
-        ? dialog(TEXTS.get("save.title"), sessionFiles())
+    return name.endsWith(RecordingFile.EXTENSION)
+        ? dialog(TEXTS.get("save.title"), recordingFiles())
         : dialog(TEXTS.get("export"));
   }
 
   private void saveAsLesson(@Nullable Window owner) {
-    if (!sessions.canSaveAsLesson()) {
+    if (!recordings.canSaveAsLesson()) {
       return;
     }
     var dialog = dialog(TEXTS.get("save_lesson.title"), lessonFiles());
     chooseSaveFile(dialog, "my-lesson" + LessonFile.EXTENSION, owner)
-        .ifPresent(sessions::saveAsLesson);
+        .ifPresent(recordings::saveAsLesson);
   }
 
   public void saveVotes(@Nullable Window owner) {
@@ -245,7 +246,7 @@ public final class FileMenu {
           owner,
           table.lesson() + "-votes.csv",
           file ->
-              sessions.export(
+              recordings.export(
                   file,
                   progress -> {
                     table.save(file);
@@ -259,7 +260,7 @@ public final class FileMenu {
       chooseExportFile(
           owner,
           HandIn.fileName(playing.lesson()),
-          file -> sessions.export(file, lessons.handIn().saver(playing, file)));
+          file -> recordings.export(file, lessons.handIn().saver(playing, file)));
     }
   }
 
@@ -277,14 +278,14 @@ public final class FileMenu {
   void export(Window owner, String stem, List<FileFormat> formats) {
     var dialog = dialog(TEXTS.get("export"));
     SaveDialog.export(dialog, stem, formats, () -> dialog.showSaveDialog(owner))
-        .ifPresent(sessions.activity()::useDirectoryOf);
+        .ifPresent(recordings.activity()::useDirectoryOf);
   }
 
   private Optional<Path> chooseSaveFile(FileChooser dialog, String name, @Nullable Window owner) {
     return SaveDialog.show(dialog, name, owner).flatMap(file -> rememberDirectory(file.toFile()));
   }
 
-  private static ExtensionFilter sessionFiles() {
+  private static ExtensionFilter recordingFiles() {
     return filter(TEXTS.get("files.sessions"), FileKind.RECORDING);
   }
 
@@ -304,7 +305,7 @@ public final class FileMenu {
     var dialog = new FileChooser();
     dialog.setTitle(title);
     dialog.getExtensionFilters().setAll(filters);
-    sessions
+    recordings
         .activity()
         .directory()
         .map(Path::toFile)
@@ -315,7 +316,7 @@ public final class FileMenu {
 
   private Optional<Path> rememberDirectory(@Nullable File file) {
     if (file != null) {
-      sessions.activity().useDirectoryOf(file.toPath());
+      recordings.activity().useDirectoryOf(file.toPath());
     }
     return Optional.ofNullable(file).map(File::toPath);
   }

@@ -28,7 +28,7 @@ public final class FirstScreenButton {
     var shown = lab.snapshotProperty().get();
     var setup = lab.setupProperty().get();
     return !(lab.modes().get() instanceof WindowMode.Lab)
-        || lab.twin().shownProperty().get() != null
+        || lab.comparison().shownProperty().get() != null
         || !setup.rule().isDefault()
         || setup.bug() != InjectedBug.NONE
         || shown.rounds().isOn()

@@ -4,7 +4,7 @@ import static hearsay.ui.shell.action.MenuEntry.SEARCH_ONLY;
 import static hearsay.ui.shell.action.MenuEntry.SEPARATOR;
 
 import hearsay.story.BundledLecture;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.ui.control.Clipboards;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Lessons;
@@ -129,7 +129,7 @@ public final class MainMenu {
   }
 
   private List<Action> problems() {
-    return Stream.of(Topic.values())
+    return Stream.of(PracticeTopic.values())
         .map(it -> Action.named(it.title(), () -> lab.study().practice().open(it)))
         .toList();
   }

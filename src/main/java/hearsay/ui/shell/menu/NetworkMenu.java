@@ -45,7 +45,7 @@ record NetworkMenu(
   ActionGroup menu() {
     var pace = lab.pace();
     var links = lab.links();
-    var twinHasCuts = lab.twin().somethingToHeal();
+    var otherHasCuts = lab.comparison().somethingToHeal();
     var partitions = cluster.allows(Control.PARTITION);
     var faultsTab = panes.rightTab("network.faults", PaneActions.FAULTS_TAB);
     return ActionGroup.of(
@@ -53,7 +53,7 @@ record NetworkMenu(
         Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),
         Action.of("name.healAll", links::healAll)
             .enabledIf(cluster.allows(Control.HEAL))
-            .enabledIf(() -> links.somethingToHealProperty().get() || twinHasCuts.get()),
+            .enabledIf(() -> links.somethingToHealProperty().get() || otherHasCuts.get()),
         faultsTab.enabledIf(() -> cluster.can(Capability.FAULTS)),
         Action.of("delivery.manual", lab.delivery()::toggle)
             .checkedIf(() -> lab.snapshotProperty().get().waitsForUser())

@@ -4,7 +4,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.link.Partitions.Cut;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
-import hearsay.ui.model.Twin;
+import hearsay.ui.model.ComparisonViewModel;
 import hearsay.ui.model.command.LinkCommands;
 import hearsay.ui.model.command.PartitionOffer;
 import hearsay.ui.model.command.PartitionOffers;
@@ -32,7 +32,7 @@ public final class PartitionController {
   private static final double ROW_EM = 16;
 
   private final LinkCommands links;
-  private final Twin twin;
+  private final ComparisonViewModel comparison;
   private final PartitionOffers partitions;
   private final ObservableValue<Boolean> supportsOneWay;
   private final Overlays panels;
@@ -49,13 +49,13 @@ public final class PartitionController {
 
   public PartitionController(
       LinkCommands links,
-      Twin twin,
+      ComparisonViewModel comparison,
       PartitionOffers partitions,
       ObservableValue<Boolean> supportsOneWay,
       Overlays panels) {
     this.supportsOneWay = supportsOneWay;
     this.links = links;
-    this.twin = twin;
+    this.comparison = comparison;
     this.partitions = partitions;
     this.panels = panels;
   }
@@ -198,12 +198,12 @@ public final class PartitionController {
 
   private void preview(Cut cut) {
     links.showPreview(cut);
-    twin.preview(cut);
+    comparison.preview(cut);
   }
 
   private void clearPreview() {
     links.clearPreview();
-    twin.preview(null);
+    comparison.preview(null);
   }
 
   private void choose(Button button) {

@@ -2,7 +2,7 @@ package hearsay.ui.shell.menu;
 
 import hearsay.base.text.Texts;
 import hearsay.story.StoryFile;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ public final class SaveDialog {
       Supplier<@Nullable File> answer) {
     dialog.setInitialFileName(name);
     for (var typed = answer.get(); typed != null; typed = answer.get()) {
-      var file = Sessions.withExtension(typed.toPath(), extension.apply(typed.toPath()));
+      var file = Recordings.withExtension(typed.toPath(), extension.apply(typed.toPath()));
       if (file.equals(typed.toPath()) || !Files.exists(file)) {
         return Optional.of(file);
       }

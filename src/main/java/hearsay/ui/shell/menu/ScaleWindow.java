@@ -9,7 +9,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.model.experiment.ScaleLab;
 import hearsay.ui.model.pulse.PulseListeners;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.shell.theme.AppIcon;
@@ -36,17 +36,21 @@ public final class ScaleWindow {
 
   private final PulseListeners pulses;
   private final Appearance appearance;
-  private final Sessions sessions;
+  private final Recordings recordings;
   private final FileMenu files;
   private final Stage main;
   private @Nullable ScaleLab experiments;
   private @Nullable Stage stage;
 
   public ScaleWindow(
-      PulseListeners pulses, Appearance appearance, Sessions sessions, FileMenu files, Stage main) {
+      PulseListeners pulses,
+      Appearance appearance,
+      Recordings recordings,
+      FileMenu files,
+      Stage main) {
     this.pulses = pulses;
     this.appearance = appearance;
-    this.sessions = sessions;
+    this.recordings = recordings;
     this.files = files;
     this.main = main;
   }
@@ -110,7 +114,7 @@ public final class ScaleWindow {
               owner,
               name,
               file ->
-                  sessions.export(
+                  recordings.export(
                       file,
                       progress -> {
                         AtomicFile.write(file, out -> out.write(bytes));

@@ -33,7 +33,7 @@ final class PaneContainer extends Region {
 
   private static final double KEY_STEP = 16;
 
-  private final BooleanProperty twinned = new SimpleBooleanProperty();
+  private final BooleanProperty compared = new SimpleBooleanProperty();
   private final BooleanProperty projector = new SimpleBooleanProperty();
   private final BooleanProperty predicting = new SimpleBooleanProperty();
   private final BooleanProperty presenting = new SimpleBooleanProperty();
@@ -66,7 +66,7 @@ final class PaneContainer extends Region {
             choice.bottomHeightProperty(),
             choice.bottomTabProperty(),
             choice.gossipProperty(),
-            twinned,
+            compared,
             projector,
             predicting,
             presenting,
@@ -114,8 +114,8 @@ final class PaneContainer extends Region {
   }
 
   /// Whether the centre area shows the graphs of two clusters side by side.
-  BooleanProperty twinnedProperty() {
-    return twinned;
+  BooleanProperty comparedProperty() {
+    return compared;
   }
 
   BooleanProperty projectorProperty() {
@@ -194,14 +194,14 @@ final class PaneContainer extends Region {
   }
 
   private double gossipWidth(double available) {
-    return choice.gossipProperty().get() ? PaneSizes.gossip(available, twinned.get(), zoom) : 0;
+    return choice.gossipProperty().get() ? PaneSizes.gossip(available, compared.get(), zoom) : 0;
   }
 
   /// Returns the width that the stage and the Gossip panel need beyond that of one graph of
   /// ordinary size.
   private double reservedWidth() {
     var reserved =
-        (twinned.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
+        (compared.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
             + (projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
     var lessonWidth = getScene() == null ? 0 : getScene().getWidth() - getWidth();
     return gossipWidth(getWidth())

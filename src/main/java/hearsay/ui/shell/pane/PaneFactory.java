@@ -39,8 +39,10 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
         new PaneContainer(
             middle, this::right, this::bottom, () -> new GossipPane(model), model.panes());
     model.appearance().textSize().subscribe(size -> frame.fit(size.doubleValue()));
-    var twin = model.twin();
-    frame.twinnedProperty().bind(twin.shownProperty().isNotNull().and(twin.visibleProperty()));
+    var comparison = model.comparison();
+    frame
+        .comparedProperty()
+        .bind(comparison.shownProperty().isNotNull().and(comparison.visibleProperty()));
     frame.projectorProperty().bind(model.appearance().projectorProperty());
     frame.predictingProperty().bind(model.presentation().hiding(Concealed.CONCLUSIONS));
     frame.presentingProperty().bind(model.presentation().pressShown());
@@ -80,7 +82,12 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
 
   private static Region inspector(LabViewModel side) {
     return new InspectorPane(
-        side.nodes(), side.links(), side.selection(), side.timeline(), side.twin(), side.pulses());
+        side.nodes(),
+        side.links(),
+        side.selection(),
+        side.timeline(),
+        side.comparison(),
+        side.pulses());
   }
 
   private Region right() {

@@ -31,18 +31,18 @@ final class SelectedClusterPane extends VBox {
     own = make(model);
     name.setId(nameId);
     name.getStyleClass().addAll("twin-name", "other");
-    model.twin().visibleProperty().subscribe(any -> getChildren().setAll(own));
-    model.twin().shownProperty().subscribe(this::onTwinChanged);
+    model.comparison().visibleProperty().subscribe(any -> getChildren().setAll(own));
+    model.comparison().shownProperty().subscribe(this::onComparisonChanged);
   }
 
-  private void onTwinChanged(@Nullable LabViewModel otherSide) {
+  private void onComparisonChanged(@Nullable LabViewModel otherSide) {
     subscription.unsubscribe();
     subscription = Subscription.EMPTY; // even a cancelled subscription refers to the other side
     other = null;
     getChildren().setAll(own);
     if (otherSide != null) {
       LocalizedBindings.bind(
-          name.textProperty(), model.twin()::otherTitle, otherSide.snapshotProperty());
+          name.textProperty(), model.comparison()::otherTitle, otherSide.snapshotProperty());
       subscription =
           Subscription.combine(
               watchSelection(model, otherSide),

@@ -5,7 +5,7 @@ import hearsay.ui.control.BusyIndicator;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.command.CommandGate;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.settings.Appearance;
 import javafx.beans.binding.Bindings;
 import javafx.beans.binding.BooleanExpression;
@@ -19,7 +19,7 @@ import javafx.scene.layout.HBox;
 public final class ProgressController {
   private static final Texts TEXTS = Texts.of(ProgressController.class);
 
-  private final Sessions sessions;
+  private final Recordings recordings;
   private final CommandGate gate;
   private final BooleanExpression isMotionReduced;
 
@@ -27,8 +27,8 @@ public final class ProgressController {
   @FXML private Label progressText;
   @FXML private Button cancel;
 
-  public ProgressController(Sessions sessions, CommandGate gate, Appearance appearance) {
-    this.sessions = sessions;
+  public ProgressController(Recordings recordings, CommandGate gate, Appearance appearance) {
+    this.recordings = recordings;
     this.gate = gate;
     isMotionReduced = appearance.reducedMotionProperty();
   }
@@ -36,7 +36,7 @@ public final class ProgressController {
   @FXML
   private void initialize() {
     LocalizedBindings.bind(cancel.textProperty(), () -> TEXTS.get("cancel"));
-    var work = sessions.progressProperty();
+    var work = recordings.progressProperty();
     progressText
         .textProperty()
         .bind(
@@ -51,6 +51,6 @@ public final class ProgressController {
 
   @FXML
   private void cancel() {
-    sessions.cancel();
+    recordings.cancel();
   }
 }

@@ -13,8 +13,8 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.narration.Headline;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.Kind;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.spread.CostText;
 import hearsay.ui.model.presentation.Presentation;
@@ -106,7 +106,7 @@ public final class VerdictController {
     var bookmarks = viewModel.timeline().bookmarkModel();
     Stream.<ObservableValue<?>>of(
             viewModel.gate().progressProperty(),
-            viewModel.sessions().progressProperty(),
+            viewModel.recordings().progressProperty(),
             viewModel.operations().armedProperty(),
             viewModel.timeline().liveProperty(),
             viewModel.captions().currentProperty(),
@@ -208,24 +208,24 @@ public final class VerdictController {
   }
 
   /// Returns the most important of the topics that want the line under the headline.
-  private Topic occupant() {
+  private ClaimKind occupant() {
     var bookmarks = viewModel.timeline().bookmarkModel();
     var wants =
         Map.of(
-            Topic.BOOKMARK_EDITOR,
+            ClaimKind.BOOKMARK_EDITOR,
             bookmarks.editingProperty().get() >= 0,
-            Topic.PROGRESS,
+            ClaimKind.PROGRESS,
             hasProgress(),
-            Topic.QUEUED_UPDATES,
+            ClaimKind.QUEUED_UPDATES,
             viewModel.gate().canAct() && !viewModel.operations().armed().isEmpty(),
-            Topic.CAPTION,
+            ClaimKind.CAPTION,
             caption().isShown()
                 && notice().filter(viewModel.notices()::isUrgent).isEmpty()
                 && (!isLecturing() || caption().concernsClass())
                 && !(caption().isRoutine() && isForClass()),
-            Topic.NOTICE,
+            ClaimKind.NOTICE,
             notice().isPresent() && !isLecturing(),
-            Topic.BOOKMARK,
+            ClaimKind.BOOKMARK,
             bookmarks.shownProperty().get() != null,
             statusTopic(),
             true);
@@ -251,14 +251,14 @@ public final class VerdictController {
     return areControlsHidden() && viewModel.presentation().get().isInStory();
   }
 
-  private Topic statusTopic() {
+  private ClaimKind statusTopic() {
     return viewModel.verdict().lineTopicProperty().get();
   }
 
   private boolean hasProgress() {
     return (!viewModel.gate().progressProperty().get().isEmpty()
             && !viewModel.verdict().coveredProperty().get())
-        || !viewModel.sessions().progressProperty().get().isEmpty();
+        || !viewModel.recordings().progressProperty().get().isEmpty();
   }
 
   private Caption caption() {
@@ -273,7 +273,7 @@ public final class VerdictController {
     var names = viewModel.snapshotProperty().get().names();
     var occupant = occupant();
     viewModel.verdict().lineBorrowedProperty().set(occupant != statusTopic());
-    var notice = notice().filter(_ -> occupant == Topic.NOTICE);
+    var notice = notice().filter(_ -> occupant == ClaimKind.NOTICE);
     captionText.setText(
         notice
             .map(it -> it.hasAction() ? it.text() : it.text() + "\n" + it.remedy())
@@ -288,15 +288,15 @@ public final class VerdictController {
     // The hint stays at the right edge while the line changes.
     detail.setMaxWidth(firstHint.isVisible() ? Double.MAX_VALUE : Region.USE_COMPUTED_SIZE);
     Visibility.set(detail, occupant == statusTopic());
-    Visibility.set(captionText, occupant == Topic.CAPTION || notice.isPresent());
+    Visibility.set(captionText, occupant == ClaimKind.CAPTION || notice.isPresent());
     boolean isForPresenter =
-        isLecturing() && !(occupant == Topic.CAPTION && caption().concernsClass());
+        isLecturing() && !(occupant == ClaimKind.CAPTION && caption().concernsClass());
     Visibility.set(captionAction, !captionAction.getText().isEmpty() && !isForPresenter);
     Visibility.set(dismiss, notice.isPresent());
-    Visibility.set(fire, occupant == Topic.QUEUED_UPDATES);
-    Visibility.set(note, occupant == Topic.BOOKMARK || occupant == Topic.BOOKMARK_EDITOR);
+    Visibility.set(fire, occupant == ClaimKind.QUEUED_UPDATES);
+    Visibility.set(note, occupant == ClaimKind.BOOKMARK || occupant == ClaimKind.BOOKMARK_EDITOR);
     why.setVisible(!areControlsHidden() || pill.isHover());
-    why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == Topic.PROGRESS);
+    why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == ClaimKind.PROGRESS);
   }
 
   /// A presenter is told the way back to the story.
@@ -318,7 +318,7 @@ public final class VerdictController {
         .orElse("");
   }
 
-  private Caption.Action action(Topic occupant) {
+  private Caption.Action action(ClaimKind occupant) {
     // A lesson has its own plan, and a switch would end the difference between compared styles.
     var remedy =
         viewModel
@@ -345,7 +345,7 @@ public final class VerdictController {
     if (occupant == statusTopic() && offersCourse()) {
       return new Caption.Run(TEXTS.phrase("lessons.next"), viewModel.study()::proceed);
     }
-    return occupant == Topic.CAPTION ? caption().action() : new Caption.Nothing();
+    return occupant == ClaimKind.CAPTION ? caption().action() : new Caption.Nothing();
   }
 
   /// Whether a cluster that nobody has touched offers to go on with the course instead.
@@ -363,7 +363,7 @@ public final class VerdictController {
   @FXML
   private void act() {
     var occupant = occupant();
-    if (occupant == Topic.NOTICE) {
+    if (occupant == ClaimKind.NOTICE) {
       var notice = notice().orElseThrow();
       viewModel.notices().dismiss(notice);
       notice.action().run();

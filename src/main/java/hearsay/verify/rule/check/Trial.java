@@ -59,9 +59,9 @@ record Trial(Confirmation confirmation, RuleProgram program, Subject<?> subject)
 
   /// Objects are still shared, so twins that only merging has made take no blame.
   private CheckOutcome explained(Counterexample witness) {
-    var twins = program.twinClass().map(this::equality);
+    var lookAlikes = program.lookAlikeClass().map(this::equality);
     var law = StorySearch.explain(subject, witness, confirmation.search().law());
-    var hint = twins.filter(_ -> law.isEmpty()).or(() -> hint(witness, law));
+    var hint = lookAlikes.filter(_ -> law.isEmpty()).or(() -> hint(witness, law));
     if (disappears(witness, Handling.INTERNED)) {
       hint = Optional.of(Hint.of("hint.strings." + language()));
     }

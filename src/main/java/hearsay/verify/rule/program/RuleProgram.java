@@ -63,7 +63,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   private final Map<Call<ProgramState>, RuleFault> failures = new HashMap<>();
   private long sent;
   private volatile @Nullable ProgramState empty;
-  private volatile @Nullable String twinClass;
+  private volatile @Nullable String lookAlikeClass;
   private volatile @Nullable String sharedClass;
   private volatile @Nullable RuleFault death;
   private volatile @Nullable Call<ProgramState> fatalCall;
@@ -275,7 +275,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
       if (death == null && source.command() == null) {
         results.clear();
         failures.clear();
-        twinClass = null;
+        lookAlikeClass = null;
         sharedClass = null;
         var _ = ask(Requests.handle(handling), new Call.Empty<>());
       }
@@ -286,8 +286,8 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
 
   /// Returns the name of a class without equality, if the latest state since [#handleStates] holds
   /// two of its objects that look alike in its sets or as keys.
-  public Optional<String> twinClass() {
-    return Optional.ofNullable(twinClass);
+  public Optional<String> lookAlikeClass() {
+    return Optional.ofNullable(lookAlikeClass);
   }
 
   /// Returns the name of a class whose objects [Handling#SHARED] has shared since [#handleStates].
@@ -400,7 +400,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
     try {
       var state = states.read(withoutError(reply, faults), line);
       if (source.command() == null) {
-        twinClass = reply.text("twins");
+        lookAlikeClass = reply.text("twins");
         sharedClass = sharedClass == null ? reply.text("shared") : sharedClass;
       }
       var earlier = failures.containsKey(call) ? null : results.putIfAbsent(call, state);

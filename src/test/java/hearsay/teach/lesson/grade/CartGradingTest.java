@@ -66,8 +66,8 @@ class CartGradingTest {
     var lesson = lesson(id);
     var run = LessonRun.record(lesson, 1, _ -> {});
 
-    assertThat(SessionReplay.mark(lesson, run)).isNotEmpty().allMatch(Grade.Criterion::isMet);
-    assertThat(SessionReplay.mark(lesson, run.recordedUntil(run.end() / 4)))
+    assertThat(RecordingGrader.mark(lesson, run)).isNotEmpty().allMatch(Grade.Criterion::isMet);
+    assertThat(RecordingGrader.mark(lesson, run.recordedUntil(run.end() / 4)))
         .anyMatch(criterion -> !criterion.isMet());
   }
 }

@@ -9,8 +9,8 @@ import hearsay.base.text.CsvLine;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
 import java.io.IOException;
@@ -67,9 +67,9 @@ class HomeworkTest {
   private void record(String student, Story story) throws IOException {
     var journal = new Journal(() -> 0);
     story.entries().forEach(entry -> journal.append(entry.event()));
-    SessionFile.write(
+    RecordingFile.write(
         directory.resolve(student + ".hearsay"),
-        StudentSeed.label(new Session(journal, List.of(), Map.of(), 0), student),
+        StudentSeed.label(new Recording(journal, List.of(), Map.of(), 0), student),
         part -> {});
   }
 

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.ReleasedLessons;
 import hearsay.teach.lesson.file.LessonFile;
@@ -110,9 +110,9 @@ class LessonGraderTest {
   void recordingIsMarkedWithTheVersionThatItNames(String pages, boolean isStamped, String expected)
       throws IOException {
     var lesson = version(pages).of(1);
-    var session = new Session(LessonRun.record(lesson, 1, _ -> {}), List.of(), Map.of(), 0);
+    var session = new Recording(LessonRun.record(lesson, 1, _ -> {}), List.of(), Map.of(), 0);
     var file = folder.resolve("ana.hearsay");
-    SessionFile.write(
+    RecordingFile.write(
         file, isStamped ? LessonStamp.of(lesson, 1).addTo(session) : session, _ -> {});
 
     var marks = marks(Homework.ofLatest(List.of(version("T -"), version("- T"))), file);

@@ -23,7 +23,7 @@ class ManualRecordingTest {
     var lesson = ReleasedLessons.of(id);
     var journal = Stories.record(rule, story).journal();
 
-    assertThat(SessionReplay.mark(lesson, journal).getFirst().isMet()).isEqualTo(isMet);
+    assertThat(RecordingGrader.mark(lesson, journal).getFirst().isMet()).isEqualTo(isMet);
   }
 
   @ParameterizedTest
@@ -35,7 +35,7 @@ class ManualRecordingTest {
     var lesson = LessonLibrary.open().find("effect-before-cause", 1).orElseThrow().lesson();
     var journal = Stories.record(Rule.PN, story).journal();
 
-    assertThat(SessionReplay.mark(lesson.orElseThrow(), journal))
+    assertThat(RecordingGrader.mark(lesson.orElseThrow(), journal))
         .extracting(Grade.Criterion::isMet)
         .containsExactly(isMet, isMet);
   }

@@ -27,8 +27,8 @@ class QuorumLessonsTest {
     var lesson = LessonLibrary.open().find(id, 1).orElseThrow().lesson().orElseThrow();
     var run = LessonRun.record(lesson, 1, _ -> {});
 
-    assertThat(SessionReplay.mark(lesson, run)).isNotEmpty().allMatch(Grade.Criterion::isMet);
-    assertThat(SessionReplay.mark(lesson, run.recordedUntil(run.end() / 4)))
+    assertThat(RecordingGrader.mark(lesson, run)).isNotEmpty().allMatch(Grade.Criterion::isMet);
+    assertThat(RecordingGrader.mark(lesson, run.recordedUntil(run.end() / 4)))
         .anyMatch(criterion -> !criterion.isMet());
   }
 }

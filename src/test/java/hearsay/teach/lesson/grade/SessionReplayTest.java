@@ -31,7 +31,7 @@ class SessionReplayTest {
     var journal = new Journal(() -> 0);
     story.entries().forEach(entry -> journal.append(entry.event()));
     var lesson = LessonFile.read(yaml, "homework.yaml", 1).lesson().orElseThrow();
-    return SessionReplay.mark(lesson, journal).stream().map(Grade.Criterion::isMet).toList();
+    return RecordingGrader.mark(lesson, journal).stream().map(Grade.Criterion::isMet).toList();
   }
 
   @Test

@@ -4,8 +4,8 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.teach.lesson.file.LessonFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -141,8 +141,8 @@ class SubmissionsTest {
 
   @Test
   void renamedRecordingJoinsTheAnswersOfItsSeed() throws IOException {
-    var session = new Session(new Journal(() -> 0), List.of(), Map.of(), 0);
-    SessionFile.write(
+    var session = new Recording(new Journal(() -> 0), List.of(), Map.of(), 0);
+    RecordingFile.write(
         directory.resolve("upload.hearsay"), StudentSeed.label(session, "Anna"), _ -> {});
     write("anna.txt", "2: 7");
 

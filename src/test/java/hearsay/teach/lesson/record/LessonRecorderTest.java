@@ -9,8 +9,8 @@ import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.Page.Task;
@@ -37,10 +37,10 @@ class LessonRecorderTest {
   @TempDir private Path directory;
 
   private static Lesson lesson(RecordedStory story) throws IOException {
-    return lesson(story.session());
+    return lesson(story.recording());
   }
 
-  private static Lesson lesson(Session session) throws IOException {
+  private static Lesson lesson(Recording session) throws IOException {
     var text = LessonRecorder.text(session, "mine");
     var read = LessonFile.read(text, "mine.yaml", 0);
     assertThat(read.problems()).as(text).isEmpty();
@@ -86,9 +86,9 @@ class LessonRecorderTest {
   @Test
   void settingsFromTheStartAndStepsOfAnOlderRecordingReachTheLesson() throws Exception {
     var file = Path.of("src/test/resources/hearsay/released/d2558802/lww.hearsay");
-    var journal = SessionFile.read(file, _ -> {}).journal();
+    var journal = RecordingFile.read(file, _ -> {}).journal();
 
-    assertThat(solutions(lesson(new Session(journal, List.of(), Map.of(), 0))))
+    assertThat(solutions(lesson(new Recording(journal, List.of(), Map.of(), 0))))
         .containsExactly(
             List.of("manual on", "n1+milk@1", "n1>n2", "n1-milk@3", "n2+eggs@4", "n1>n2", "n2>n1"));
   }
@@ -115,9 +115,9 @@ class LessonRecorderTest {
     try (var story = new RecordedStory()) {
       story.tell("One.", "add 1 at n1").tell("Two.", "add 1 at n1", "add 1 at n2");
 
-      assertThat(solutions(lesson(story.session(0))))
+      assertThat(solutions(lesson(story.recording(0))))
           .containsExactly(List.of("add 2 at n1", "add 1 at n2"));
-      assertThat(solutions(lesson(story.session(10_000))))
+      assertThat(solutions(lesson(story.recording(10_000))))
           .containsExactly(List.of("add 1 at n1"), List.of("add 1 at n1", "add 1 at n2"));
     }
   }
@@ -125,7 +125,7 @@ class LessonRecorderTest {
   @Test
   void sessionInWhichNobodyDidAnythingIsNoLesson() throws IOException {
     try (var story = new RecordedStory()) {
-      assertThatThrownBy(() -> LessonRecorder.text(story.session(), "mine"))
+      assertThatThrownBy(() -> LessonRecorder.text(story.recording(), "mine"))
           .hasMessageContaining(LESSON_RECORD.text("record.empty"));
     }
   }
@@ -145,7 +145,7 @@ class LessonRecorderTest {
             acts(random).toArray(String[]::new));
       }
 
-      assertThat(LessonRecorder.record(story.session(), file))
+      assertThat(LessonRecorder.record(story.recording(), file))
           .as("seed %d: %s", seed, Files.readString(file))
           .isEmpty();
     }
@@ -170,10 +170,10 @@ class LessonRecorderTest {
     return acts;
   }
 
-  private static Session simulated(SimulationSettings settings) {
+  private static Recording simulated(SimulationSettings settings) {
     var click = new Schedule.Planned(1_000_000_000L, new ScheduledAction.Operate("n2", 1, 0));
     var entries = Simulation.demonstrate(new Schedule(settings, List.of(click)));
-    return new Session(Journal.recorded(ClusterSnapshot.EMPTY, entries), List.of(), Map.of(), 0);
+    return new Recording(Journal.recorded(ClusterSnapshot.EMPTY, entries), List.of(), Map.of(), 0);
   }
 
   @Test

@@ -38,7 +38,7 @@ class RecordedCartTest {
   void recordingBecomesALessonThatPassesItsCheck(@TempDir Path folder) throws IOException {
     var file = folder.resolve("clock.yaml");
     try (var story = wrongClock()) {
-      assertThat(LessonRecorder.record(story.session(), file)).isEmpty();
+      assertThat(LessonRecorder.record(story.recording(), file)).isEmpty();
     }
 
     var lesson = LessonFile.read(file, 0).lesson().orElseThrow();
@@ -53,7 +53,7 @@ class RecordedCartTest {
   @Test
   void rerunSetsTheClocksToo() throws Exception {
     try (var story = wrongClock()) {
-      assertThat(Rerun.of(story.session().journal()).play().differences()).isEmpty();
+      assertThat(Rerun.of(story.recording().journal()).play().differences()).isEmpty();
     }
   }
 
@@ -76,7 +76,7 @@ class RecordedCartTest {
   @Test
   void queriesDescribeTheLostWrite() throws IOException {
     try (var story = wrongClock()) {
-      var end = new Snapshots(story.session().journal().latest(), Map.of());
+      var end = new Snapshots(story.recording().journal().latest(), Map.of());
 
       assertThat(
               List.of(

@@ -6,8 +6,8 @@ import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.story.Stories;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
@@ -35,7 +35,7 @@ class RecordedManualRunTest {
         .toList();
   }
 
-  private static void assertLessonRepeats(Session session) throws IOException {
+  private static void assertLessonRepeats(Recording session) throws IOException {
     var text = LessonRecorder.text(session, "recorded");
     var lesson = LessonFile.read(text, "recorded.yaml", 1).lesson().orElseThrow();
 
@@ -65,22 +65,22 @@ class RecordedManualRunTest {
       run.tell("Clicks", "isolate n3", "add 1 at n1", "add 1 at n1")
           .tell("Heal", "heal everything");
 
-      assertThat(LessonRecorder.text(run.session(), "recorded"))
+      assertThat(LessonRecorder.text(run.recording(), "recorded"))
           .contains("- add 1 at n1")
           .doesNotContain("add 2 at n1");
-      assertThat(LessonRecorder.record(run.session(), folder.resolve("recorded.yaml"))).isEmpty();
+      assertThat(LessonRecorder.record(run.recording(), folder.resolve("recorded.yaml"))).isEmpty();
     }
   }
 
   @Test
   void everyKindOfStepAndAContinuationBecomeALesson() throws Exception {
     var folder = Path.of("src/test/resources/hearsay/released/format-11");
-    var everyStep = SessionFile.read(folder.resolve("steps.hearsay"), _ -> {});
+    var everyStep = RecordingFile.read(folder.resolve("steps.hearsay"), _ -> {});
 
     var read = LessonFile.read(LessonRecorder.text(everyStep, "all"), "all.yaml", 1);
 
     assertThat(read.problems()).isEmpty();
-    assertLessonRepeats(SessionFile.read(folder.resolve("continued.hearsay"), _ -> {}));
+    assertLessonRepeats(RecordingFile.read(folder.resolve("continued.hearsay"), _ -> {}));
   }
 
   @Test
@@ -89,9 +89,9 @@ class RecordedManualRunTest {
       run.tell("Clicks", "manual on", "add 2 at n1", "drop m1 to n2", "duplicate m1 to n3")
           .tell("Quorums", "consistency majority", "add 1 at n2", "read at n3");
 
-      assertLessonRepeats(run.session());
-      assertThat(summary(Rerun.of(run.session().journal()).play().journal()))
-          .isEqualTo(summary(run.session().journal()));
+      assertLessonRepeats(run.recording());
+      assertThat(summary(Rerun.of(run.recording().journal()).play().journal()))
+          .isEqualTo(summary(run.recording().journal()));
     }
   }
 }

@@ -15,7 +15,7 @@ class RecordedQuorumTest {
     try (var story = new RecordedStory()) {
       story.tell("Write.", "consistency majority", "add 2 at n1").tell("Result?", "read at n3");
 
-      var text = LessonRecorder.text(story.session(), "x");
+      var text = LessonRecorder.text(story.recording(), "x");
 
       var pages = LessonFile.read(text, "x.yaml", 0).lesson().orElseThrow().pages();
       assertThat(pages.getFirst().entryCommands())

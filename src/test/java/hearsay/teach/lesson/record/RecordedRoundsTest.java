@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.SpreadCurve;
 import hearsay.story.Stories;
 import hearsay.teach.lesson.file.LessonFile;
@@ -28,7 +28,7 @@ class RecordedRoundsTest {
     var journal = Stories.record(Rule.PN, story).journal();
 
     var rerun = Rerun.of(journal).play();
-    var text = LessonRecorder.text(new Session(journal, List.of(), Map.of(), 0), "rounds");
+    var text = LessonRecorder.text(new Recording(journal, List.of(), Map.of(), 0), "rounds");
     var read = LessonFile.read(text, "rounds.yaml", 0);
 
     assertThat(rerun.differences()).isEmpty();

@@ -10,7 +10,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.lesson.LessonCommands;
 import hearsay.teach.lesson.expression.Expression;
@@ -54,12 +54,12 @@ final class RecordedStory implements AutoCloseable {
     return SETTLED.holds(new Snapshots(cluster.journal().latest(), Map.of()));
   }
 
-  Session session() {
-    return new Session(cluster.journal(), bookmarks, Map.of(), 0);
+  Recording recording() {
+    return new Recording(cluster.journal(), bookmarks, Map.of(), 0);
   }
 
   /// The same without bookmarks, but as if nothing had been done for a while where each was.
-  Session session(long pauseMillis) {
+  Recording recording(long pauseMillis) {
     var entries =
         cluster.journal().read(0, Integer.MAX_VALUE).stream()
             .map(entry ->
@@ -70,7 +70,7 @@ final class RecordedStory implements AutoCloseable {
                     entry.event()))
             .toList();
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
-    return new Session(journal, List.of(), Map.of(), 0);
+    return new Recording(journal, List.of(), Map.of(), 0);
   }
 
   private long bookmarksUntil(long position) {

@@ -11,7 +11,7 @@ class RecordedTextTest {
   void aBookmarkReachesTheLessonLiterally() throws IOException {
     var note = "{n1} {n2, n3} {brace} #1: \"C:\\new\" 5%s $1";
     try (var story = new RecordedStory()) {
-      var text = LessonRecorder.text(story.tell(note, "add 1 at n1").session(), "x");
+      var text = LessonRecorder.text(story.tell(note, "add 1 at n1").recording(), "x");
       var lesson = LessonFile.read(text, "x.yaml", 0).lesson().orElseThrow();
       assertThat(lesson.pages().getFirst().text().in("en")).isEqualTo(note);
     }

@@ -16,9 +16,9 @@ class WhatIfTest {
   @Test
   void scenarioComesBetweenTheStudentsStepsAndTheReveal() throws IOException {
     try (var run = new RecordedStory()) {
-      var text = LessonRecorder.text(run.tell("What now?", "add 1 at n1").session(), "mine");
+      var text = LessonRecorder.text(run.tell("What now?", "add 1 at n1").recording(), "mine");
       var lesson = LessonFile.read(text, "mine.yaml", 0).lesson().orElseThrow();
-      var journal = run.tell("Extra", "split n1 n2 | n3 n4", "add 20 at n4").session().journal();
+      var journal = run.tell("Extra", "split n1 n2 | n3 n4", "add 20 at n4").recording().journal();
       long revealedAt = journal.end();
       run.tell("Reveal", "heal everything");
       var scenario =

@@ -11,7 +11,7 @@ import hearsay.journal.description.CartText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.teach.vote.Phone;
 import hearsay.ui.model.narration.StatusFollower;
@@ -44,7 +44,7 @@ class CartPageTest {
     var journal = paced(story.play("n1+milk n1>n2 n1-milk n2+eggs n1>n2 n2>n1").entries());
     var page = directory.resolve("cart.html");
     PageExport.write(
-        new Session(journal, List.of(), Map.of(), 0),
+        new Recording(journal, List.of(), Map.of(), 0),
         "cart",
         PageExport.Range.ALL,
         PageOptions.DEFAULT,

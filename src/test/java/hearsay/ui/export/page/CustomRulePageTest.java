@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.CustomJournal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.vote.Phone;
 import hearsay.ui.model.narration.StatusFollower;
 import hearsay.ui.model.setup.ClusterChoice;
@@ -29,7 +29,7 @@ class CustomRulePageTest {
     var journal = CustomJournal.sample(rule).journal();
     var page = directory.resolve("rule.html");
     PageExport.write(
-        new Session(journal, List.of(), Map.of(), 0),
+        new Recording(journal, List.of(), Map.of(), 0),
         "run",
         PageExport.Range.ALL,
         PageOptions.DEFAULT,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.story.Cue;
 import java.nio.file.Path;
 import java.util.List;
@@ -167,7 +167,7 @@ class InsidePageTest {
     var page = directory.resolve("run.html");
     try (var cluster = Cluster.start(ClusterSettings.of(3).withManual(true))) {
       cluster.operate("n1", 1).join();
-      var session = new Session(cluster.journal(), List.of(), Map.of(), 0);
+      var session = new Recording(cluster.journal(), List.of(), Map.of(), 0);
       var options = new PageOptions(Cue.Stage.INSIDE, null, false);
       PageExport.write(session, "run", PageExport.Range.ALL, options, page, _ -> {});
     }

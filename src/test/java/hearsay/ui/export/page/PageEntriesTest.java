@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.vote.Phone;
 import hearsay.ui.model.format.PointInTime;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class PageEntriesTest {
     var story = Story.of(Rule.PN, "n1", "n2", "n3").click("n2", 2).click("n1", 3).click("n1", -1);
     var message = story.send("n1", "n2");
     var sent = new PointInTime(PointInTime.Unit.EVENTS, story.entries().size());
-    var session = new Session(story.deliver(message).spread(1_000), List.of(), Map.of(), 0);
+    var session = new Recording(story.deliver(message).spread(1_000), List.of(), Map.of(), 0);
     var file = directory.resolve("page.html");
     PageExport.write(
         session,

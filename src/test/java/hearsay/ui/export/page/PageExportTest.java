@@ -15,8 +15,8 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.Session;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.Recording;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.merge.MergeHistory;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -48,7 +48,7 @@ class PageExportTest {
   void inABrowserThePageSaysWhatTheWindowSaidAtEachMoment() throws Exception {
     var browser = Phone.browser();
     assumeTrue(browser.isPresent(), "no Chromium here");
-    var session = session(400);
+    var session = recording(400);
     var journal = session.journal();
     var page = page(session, "Monday's <script>class</script>");
 
@@ -118,7 +118,7 @@ class PageExportTest {
             {"time":1,"node":"bank","event":"receive","from":"shop","value":1250000000}
             {"time":9,"node":"bank","event":"crash"}
             """);
-    var page = page(SessionLoader.read(trace, part -> {}), "bank");
+    var page = page(RecordingLoader.read(trace, part -> {}), "bank");
     var bank = "nodes.find(node => node.name === 'bank')";
 
     try (var reader = new Phone(browser.get(), URI.create(page.toUri() + "#0:05"))) {
@@ -143,7 +143,7 @@ class PageExportTest {
     assumeTrue(browser.isPresent(), "no Chromium here");
     var story = Story.of(Rule.VERSIONED).happens(new JournalEvent.PaceChanged(hopNanos, 1));
     var journal = story.start("n1").click("n1", 1).click("n1", 1).click("n1", 1).spread(1);
-    var page = page(new Session(journal, List.of(), Map.of(), 0), "quick");
+    var page = page(new Recording(journal, List.of(), Map.of(), 0), "quick");
 
     try (var reader = new Phone(browser.get(), page.toUri())) {
       reader.awaitsLoaded("quick · " + LAB.text("rule.versioned"));
@@ -178,7 +178,7 @@ class PageExportTest {
                     it.event()))
             .toList();
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, entries);
-    var page = page(new Session(journal, List.of(), Map.of(), 0), "pause");
+    var page = page(new Recording(journal, List.of(), Map.of(), 0), "pause");
     var seen =
         "(location.hash = %d.5, followAddress(), [nodes.some(it =>"
             + " it.card.querySelector('.value').textContent > 0), flying.childElementCount +"
@@ -223,21 +223,21 @@ class PageExportTest {
   /// What a page asks for would be blocked; better is not to ask.
   @Test
   void itNeedsNobody() throws IOException {
-    var page = Files.readString(page(session(100), "alone"));
+    var page = Files.readString(page(recording(100), "alone"));
 
     assertThat(page)
         .doesNotContain("src=", "href=", "@import", "fetch(")
         .contains("default-src 'none'");
   }
 
-  private Path page(Session session, String title) throws IOException {
+  private Path page(Recording session, String title) throws IOException {
     var file = directory.resolve("page.html");
     PageExport.write(session, title, PageExport.Range.ALL, PageOptions.DEFAULT, file, part -> {});
     return file;
   }
 
   /// So slow that each entry has a moment of its own.
-  private static Session session(int events) {
+  private static Recording recording(int events) {
     var entries =
         RandomStory.of(Rule.PN, 1, events).entries().stream()
             .map(entry ->
@@ -251,6 +251,6 @@ class PageExportTest {
         LongStream.iterate(10, at -> at < entries.size(), at -> at + 20)
             .mapToObj(at -> new Bookmark(at, "at " + at))
             .toList();
-    return new Session(Journal.recorded(ClusterSnapshot.EMPTY, entries), bookmarks, Map.of(), 0);
+    return new Recording(Journal.recorded(ClusterSnapshot.EMPTY, entries), bookmarks, Map.of(), 0);
   }
 }

@@ -324,11 +324,11 @@ class PagePlayerTest {
   }
 
   private Path exportFrom(PulsedLab lab) {
-    var page = new WindowPage(lab.model().storyFiles(), lab.model().sessions());
+    var page = new WindowPage(lab.model().storyFiles(), lab.model().recordings());
     var file = directory.resolve(page.fileName());
-    page.export(lab.model().sessions().current(), PageOptions.DEFAULT, file);
+    page.export(lab.model().recordings().current(), PageOptions.DEFAULT, file);
     lab.until(
-        () -> Files.exists(file) && lab.model().sessions().progressProperty().get().isEmpty());
+        () -> Files.exists(file) && lab.model().recordings().progressProperty().get().isEmpty());
     return file;
   }
 }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Step;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.teach.vote.Phone;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,7 +26,7 @@ class WaitingPageTest {
       cluster.operate("n1", 1).join();
       cluster.manual().play(new Step.Deliver("m1", "n2"));
       cluster.operate("n2", -1).join();
-      var session = new Session(cluster.journal(), List.of(), Map.of(), 0);
+      var session = new Recording(cluster.journal(), List.of(), Map.of(), 0);
       PageExport.write(session, "run", PageExport.Range.ALL, PageOptions.DEFAULT, page, _ -> {});
     }
 

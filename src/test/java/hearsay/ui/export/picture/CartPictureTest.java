@@ -3,7 +3,7 @@ package hearsay.ui.export.picture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.graph.CartWorld;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,7 @@ class CartPictureTest {
   void svgDrawsTheItemsAndWhatTheRuleDecidesBy(Rule rule, String basis, @TempDir Path directory)
       throws IOException {
     var journal = new CartWorld(rule, 3).play("n1+milk n1>n2 n1-milk n2+eggs n2>n1").journal();
-    var session = new Session(journal, List.of(), Map.of(), 0);
+    var session = new Recording(journal, List.of(), Map.of(), 0);
     var options = new PictureExport.Options(1280, 720, false, journal.end(), 0, journal.end());
     var file = directory.resolve("cart.svg");
 

@@ -6,7 +6,7 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.journal.Journal;
 import hearsay.journal.event.CartNames;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.export.picture.PictureExport.Format;
 import hearsay.ui.export.picture.PictureExport.Options;
 import hearsay.ui.export.picture.PictureExport.View;
@@ -46,7 +46,7 @@ class CustomPictureTest {
 
   private static String svg(Journal journal, Path folder) throws IOException {
     var file = folder.resolve("graph.svg");
-    var session = new Session(journal, List.of(), Map.of(), 0);
+    var session = new Recording(journal, List.of(), Map.of(), 0);
     var options = new Options(1280, 800, false, journal.end(), 0, journal.end());
     PictureExport.write(session, Format.SVG, View.GRAPH, options, file, _ -> {});
     return Files.readString(file);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.export.picture.PictureExport.Format;
@@ -36,7 +36,7 @@ class FilmTest {
 
     var film =
         AnimationExport.of(
-            new Session(journal, List.of(), Map.of(), 0), Format.GIF, view, options, _ -> {});
+            new Recording(journal, List.of(), Map.of(), 0), Format.GIF, view, options, _ -> {});
 
     var reader = ImageIO.getImageReadersByFormatName("gif").next();
     reader.setInput(ImageIO.createImageInputStream(new ByteArrayInputStream(film)));
@@ -46,7 +46,7 @@ class FilmTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void gifHasColoursForAFlashThatFades(boolean isDark) throws IOException {
-    var session = RecordedStory.session(2);
+    var session = RecordedStory.recording(2);
     var options = new Options(300, 200, isDark, 0, 0, session.journal().end());
 
     var film = AnimationExport.of(session, Format.GIF, View.GRAPH, options, _ -> {});

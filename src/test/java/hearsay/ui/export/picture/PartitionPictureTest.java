@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Sweep;
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.export.picture.PictureExport.Format;
 import hearsay.ui.graph.Splits;
@@ -39,7 +39,7 @@ class PartitionPictureTest {
   void everyFormatShowsEachIsland(String split, @TempDir Path folder) throws IOException {
     var journal = new Journal(() -> 0);
     Splits.world(split).click("n1").entriesSince(0).forEach(entry -> journal.append(entry.event()));
-    var session = new Session(journal, List.of(), Map.of(), 0);
+    var session = new Recording(journal, List.of(), Map.of(), 0);
     var end = journal.end();
     var options = new PictureExport.Options(WIDTH, HEIGHT, false, end, end - 1, end);
 

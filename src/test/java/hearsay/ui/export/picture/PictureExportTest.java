@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.export.picture.PictureExport.Format;
 import hearsay.ui.export.picture.PictureExport.Options;
@@ -101,7 +101,7 @@ class PictureExportTest {
           "id",
           "clip-path");
 
-  private final Session session = RecordedStory.session(4);
+  private final Recording session = RecordedStory.recording(4);
   private final long end = session.journal().end();
 
   @TempDir private Path directory;
@@ -289,7 +289,7 @@ class PictureExportTest {
   @Test
   @Tag("long")
   void longStretchIsPlayedFaster() throws IOException {
-    var longer = RecordedStory.session(120);
+    var longer = RecordedStory.recording(120);
     var last = longer.journal().end();
     var file = directory.resolve("long.gif");
 
@@ -342,7 +342,7 @@ class PictureExportTest {
   @Test
   void emptySessionHasNoPicture() {
     var empty =
-        new Session(Journal.recorded(ClusterSnapshot.EMPTY, List.of()), List.of(), Map.of(), 0);
+        new Recording(Journal.recorded(ClusterSnapshot.EMPTY, List.of()), List.of(), Map.of(), 0);
 
     assertThatIOException()
         .isThrownBy(() ->

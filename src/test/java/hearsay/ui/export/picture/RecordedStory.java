@@ -14,7 +14,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,14 +34,14 @@ final class RecordedStory {
   private RecordedStory() {}
 
   /// @param rumours each takes 400 ms; the last one is still on its way
-  static Session session(int rumours) {
+  static Recording recording(int rumours) {
     var story = new RecordedStory();
     story.begin();
     for (var i = 0; i < rumours; i++) {
       story.rumour(i, i == rumours - 1);
     }
     var journal = Journal.recorded(ClusterSnapshot.EMPTY, story.entries);
-    return new Session(journal, List.of(), Map.of("n1", new Session.Position(0.3, 0.3)), 0);
+    return new Recording(journal, List.of(), Map.of("n1", new Recording.Position(0.3, 0.3)), 0);
   }
 
   private void begin() {

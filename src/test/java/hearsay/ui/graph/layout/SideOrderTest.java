@@ -7,8 +7,8 @@ import hearsay.cluster.link.Partitions;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spacetime.DiagramIndex;
@@ -31,7 +31,7 @@ class SideOrderTest {
   private static final Box WIDE = new Box(0, 0, 1280, 600);
   private static final Box TALL = new Box(0, 0, 500, 900);
 
-  private static Session play(String steps) throws Exception {
+  private static Recording play(String steps) throws Exception {
     return StoryRecorder.record(
         Story.parse("nodes 5; " + steps), ClusterSettings.of(1).withHost(new MemoryHost()));
   }
@@ -62,10 +62,10 @@ class SideOrderTest {
       throws Exception {
     var session = play(steps);
     var file = folder.resolve("run.hearsay");
-    SessionFile.write(file, session, _ -> {});
+    RecordingFile.write(file, session, _ -> {});
 
     assertThat(islands(session.journal().latest(), WIDE)).isEqualTo(expected);
-    assertThat(islands(SessionFile.read(file, _ -> {}).journal().latest(), WIDE))
+    assertThat(islands(RecordingFile.read(file, _ -> {}).journal().latest(), WIDE))
         .isEqualTo(expected);
   }
 
@@ -110,9 +110,9 @@ class SideOrderTest {
     long kept = whole.end() - 1;
     var rest = Journal.recorded(whole.snapshotAt(kept), whole.read(kept, 1), whole.originMillis());
     var file = folder.resolve("run.hearsay");
-    SessionFile.write(file, new Session(rest, List.of(), Map.of(), 0), _ -> {});
+    RecordingFile.write(file, new Recording(rest, List.of(), Map.of(), 0), _ -> {});
 
-    assertThat(islands(SessionFile.read(file, _ -> {}).journal().latest(), WIDE))
+    assertThat(islands(RecordingFile.read(file, _ -> {}).journal().latest(), WIDE))
         .isEqualTo("A n2 n3 | B n1 n4 n5");
   }
 

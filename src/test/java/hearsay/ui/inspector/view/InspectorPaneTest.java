@@ -71,7 +71,7 @@ class InspectorPaneTest {
             model.links(),
             model.selection(),
             model.timeline(),
-            model.twin(),
+            model.comparison(),
             model.pulses());
     stage.setScene(new Scene(pane, 340, 560));
     stage.setX(0);
@@ -177,7 +177,7 @@ class InspectorPaneTest {
     var story = InspectedStory.of(Rule.PN, "n1", "n2");
     var viewModel =
         new InspectorViewModel(
-            model.nodes(), model.links(), model.selection(), model.timeline(), model.twin());
+            model.nodes(), model.links(), model.selection(), model.timeline(), model.comparison());
     var said = new ArrayList<Inspection>();
 
     onFx(() -> {

@@ -15,7 +15,7 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.PulsedLab;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -26,8 +26,8 @@ class CartCommandsTest {
   void comparedRulesGetTheSameUpdatesClocksAndTimestamps() throws IOException {
     try (var lab = start(Rule.LWW)) {
       var model = lab.model();
-      model.choice().askFor(TwinVariant.of(Rule.OR_SET));
-      lab.until(model.twin()::isRunning);
+      model.choice().askFor(ComparisonVariant.of(Rule.OR_SET));
+      lab.until(model.comparison()::isRunning);
       model.nodes().setClockOffset("n2", 10_000);
       lab.pulse();
 
@@ -47,7 +47,8 @@ class CartCommandsTest {
       assertThat(items(right, "n1")).containsExactly(EGGS);
       assertThat(updates(right)).containsExactlyInAnyOrderElementsOf(updates(left));
       assertThat(right.node("n2").orElseThrow().clockOffsetMillis()).isEqualTo(10_000);
-      lab.until(() -> model.twin().differingProperty().get().equals(Set.of("n1", "n2", "n3")));
+      lab.until(
+          () -> model.comparison().differingProperty().get().equals(Set.of("n1", "n2", "n3")));
     }
   }
 

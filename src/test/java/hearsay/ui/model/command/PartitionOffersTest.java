@@ -11,7 +11,7 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +28,15 @@ class PartitionOffersTest {
   void groupsAtRandomAreNeighboursOnTheScreen() {
     var journal = new Journal(() -> 0);
     journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false));
-    var places = new HashMap<String, Session.Position>();
+    var places = new HashMap<String, Recording.Position>();
     for (var node : AROUND) {
       var address = new PeerAddress("127.0.0.1", 20_000 + places.size());
       journal.append(
           new JournalEvent.NodeStarted(
               node, address, new ActorId(node, 1), PnCounter.empty(), false));
       var angle = 2 * Math.PI * places.size() / AROUND.size();
-      places.put(node, new Session.Position(0.5 + Math.cos(angle) / 2, 0.5 + Math.sin(angle) / 2));
+      places.put(
+          node, new Recording.Position(0.5 + Math.cos(angle) / 2, 0.5 + Math.sin(angle) / 2));
     }
     journal.append(new JournalEvent.TopologyChanged("mesh", Topology.MESH.links(AROUND, 1)));
     var offers = new PartitionOffers(journal::latest, 1);
@@ -67,10 +68,10 @@ class PartitionOffersTest {
     var offers = new PartitionOffers(Story.of(Rule.PN, "n1", "n2", "n3", "n4")::snapshot, 1);
     offers.setPositionSource(() ->
         Map.of(
-            "n1", new Session.Position(0.5, 0),
-            "n2", new Session.Position(1, 0.5),
-            "n3", new Session.Position(0.498, 1),
-            "n4", new Session.Position(0, 0.5)));
+            "n1", new Recording.Position(0.5, 0),
+            "n2", new Recording.Position(1, 0.5),
+            "n3", new Recording.Position(0.498, 1),
+            "n4", new Recording.Position(0, 0.5)));
 
     assertThat(offers.leftToRight()).containsExactly("n4", "n1", "n3", "n2");
   }

@@ -37,7 +37,7 @@ final class Author implements AutoCloseable {
 
   void act(Runnable action) {
     action.run();
-    lab.until(() -> model.sessions().progressProperty().get().isEmpty() && isStill());
+    lab.until(() -> model.recordings().progressProperty().get().isEmpty() && isStill());
   }
 
   /// Whether the running cluster's gossip has settled, or is held.

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Lecture;
-import hearsay.ui.model.session.Sessions;
+import hearsay.ui.model.recording.Recordings;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -236,7 +236,7 @@ class StoryFilesTest {
   @Test
   void recordingIsSavedAsARecording() {
     user.increment("n1");
-    user.act(() -> user.model.sessions().show(user.model.sessions().current(), "old"));
+    user.act(() -> user.model.recordings().show(user.model.recordings().current(), "old"));
 
     user.save(file());
 
@@ -252,7 +252,7 @@ class StoryFilesTest {
             new IOException(new IOException("full")));
 
     assertThat(causes)
-        .map(it -> Sessions.unopened(file(), it).text())
+        .map(it -> Recordings.unopened(file(), it).text())
         .noneMatch(it -> it.contains("Exception"));
   }
 }

@@ -2,7 +2,7 @@ package hearsay.ui.model.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.ui.model.SmallLesson;
@@ -151,7 +151,7 @@ class UnsavedWorkTest implements SaveDialogs {
 
     assertThat(file).content().contains("scene: First");
     assertThat(directory.resolve("small-answers.txt")).doesNotExist();
-    assertThat(SessionLoader.read(directory.resolve("session.hearsay"), _ -> {}).bookmarks())
+    assertThat(RecordingLoader.read(directory.resolve("session.hearsay"), _ -> {}).bookmarks())
         .hasSize(1);
   }
 

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.Story;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,8 @@ class JournalTimesTest {
     var whole = Story.of(Rule.PN, "n1", "n2").click("n1", 1).click("n2", 1).spread(1_000);
     var rest = Journal.recorded(whole.snapshotAt(3), whole.read(3, 9), whole.originMillis());
     var file = directory.resolve("rest.hearsay");
-    SessionFile.write(file, new Session(rest, List.of(), Map.of(), 0), progress -> {});
-    var read = SessionFile.read(file, progress -> {}).journal();
+    RecordingFile.write(file, new Recording(rest, List.of(), Map.of(), 0), progress -> {});
+    var read = RecordingFile.read(file, progress -> {}).journal();
 
     for (var journal : List.of(whole, rest, rest.recordedUntil(rest.end()), read)) {
       assertThat(new JournalTimes(journal).textAt(5)).isEqualTo("0:04");

@@ -17,7 +17,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.presentation.Concealed;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -94,19 +94,19 @@ class GossipViewModelTest {
   @Test
   void raceShowsBothCurves() {
     update();
-    press(() -> model.choice().askFor(TwinVariant.of(GossipStyle.PULL)));
+    press(() -> model.choice().askFor(ComparisonVariant.of(GossipStyle.PULL)));
 
     assertThat(styles()).containsExactly(GossipStyle.PUSH, GossipStyle.PULL);
   }
 
   @Test
   void otherComparisonNamesItsSides() {
-    press(() -> model.choice().askFor(TwinVariant.of(Topology.RING)));
+    press(() -> model.choice().askFor(ComparisonVariant.of(Topology.RING)));
     update();
 
     assertThat(model.gossip().curves())
         .extracting(ShownCurve::side)
-        .containsExactly(model.twin().mainTitle(), model.twin().otherTitle());
+        .containsExactly(model.comparison().mainTitle(), model.comparison().otherTitle());
   }
 
   @Test

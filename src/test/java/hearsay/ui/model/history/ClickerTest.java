@@ -40,7 +40,7 @@ class ClickerTest {
     var session = Stories.record(Rule.PN, story);
     lab.model().appearance().levelProperty().set(DetailLevel.LECTURE);
 
-    lab.model().sessions().show(session, "story");
+    lab.model().recordings().show(session, "story");
     lab.pulse();
 
     assertThat(timeline.isStoppedAtStart()).isTrue();

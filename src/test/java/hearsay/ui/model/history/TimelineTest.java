@@ -368,7 +368,7 @@ class TimelineTest {
 
     lab.model().modes().view(Run.of(forgetful()));
     Prompts.ask(lab.model(), () -> {});
-    lab.model().sessions().close();
+    lab.model().recordings().close();
     assertThat(question.get()).isEmpty();
   }
 }

@@ -218,7 +218,7 @@ class LessonsTest {
   @Test
   void lessonWaitsBehindARecording() throws IOException {
     playToItsQuestion();
-    lab.model().sessions().show(lab.model().sessions().current(), "talk");
+    lab.model().recordings().show(lab.model().recordings().current(), "talk");
     lab.until(lab.model().timeline()::isRecording);
 
     assertThat(lessons.answer().press(2)).isFalse();
@@ -305,11 +305,11 @@ class LessonsTest {
     lab.until(() -> lessons.comparison().shownProperty().get() != null);
     lab.pulse();
 
-    var there = Objects.requireNonNull(lab.model().twin().shownProperty().get());
+    var there = Objects.requireNonNull(lab.model().comparison().shownProperty().get());
     assertThat(there.snapshotProperty().get().rule()).isEqualTo(Rule.PN);
     assertThat(there.snapshotProperty().get().operations().value()).isEqualTo(BigInteger.ONE);
     assertThat(lab.now().rule()).isEqualTo(Rule.VERSIONED);
-    assertThat(lab.model().twin().differingProperty().get()).contains("n1");
+    assertThat(lab.model().comparison().differingProperty().get()).contains("n1");
     var glow = new ArrayList<JournalEntry>();
     there.pulses().add(showing -> glow.addAll(showing.fresh()));
     there.timeline().backToLive();
@@ -317,7 +317,7 @@ class LessonsTest {
     assertThat(glow).as("at its end all has faded").isEmpty();
 
     lessons.comparison().leave();
-    assertThat(lab.model().twin().shownProperty().get()).isNull();
+    assertThat(lab.model().comparison().shownProperty().get()).isNull();
     assertThat(played.phase()).isEqualTo(Phase.REVEALED);
   }
 
@@ -342,7 +342,7 @@ class LessonsTest {
 
     lessons.next();
 
-    lab.until(() -> lab.model().sessions().progressProperty().get().isEmpty());
+    lab.until(() -> lab.model().recordings().progressProperty().get().isEmpty());
     assertThat(played.phase()).isEqualTo(Phase.FINISHED);
     assertThat(lab.model().timeline().isLive()).isTrue();
   }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.base.text.Wording;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.spacetime.FrameFilter;
@@ -14,8 +14,8 @@ import hearsay.run.StoryRecorder;
 import hearsay.story.Story;
 import hearsay.teach.practice.Difficulty;
 import hearsay.teach.practice.Handout;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.teach.practice.Problem;
-import hearsay.teach.practice.Topic;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.Kind;
@@ -54,15 +54,15 @@ class ClockStatusTest {
   @ParameterizedTest
   @EnumSource(names = {"LAMPORT", "VECTOR", "VERSION_VECTORS", "FIFO", "CAUSAL"})
   @Tag("long")
-  void eachStepOfAProblemStatesItsAnswer(Topic topic) throws Exception {
+  void eachStepOfAProblemStatesItsAnswer(PracticeTopic topic) throws Exception {
     var problem = Problem.series(topic, Difficulty.HARD, "1", 1).findFirst().orElseThrow();
     var handout = Handout.of(problem);
-    var steps = handout.session().bookmarks();
+    var steps = handout.recording().bookmarks();
 
     assertThat(steps).hasSameSizeAs(problem.answers());
     for (int i = 0; i < steps.size(); i++) {
       var status =
-          at(handout.session(), steps.get(i).position(), handout.exercise().labels(), false);
+          at(handout.recording(), steps.get(i).position(), handout.exercise().labels(), false);
       var answer = problem.answers().get(i).text();
       if (handout.exercise().labels().isClock()) {
         assertThat(status.text().text()).endsWith(" " + answer);
@@ -144,7 +144,7 @@ class ClockStatusTest {
     return at(session, session.journal().end(), labels, isBlank);
   }
 
-  static Status at(Session session, long position, EventLabels labels, boolean isBlank) {
+  static Status at(Recording session, long position, EventLabels labels, boolean isBlank) {
     var journal = session.journal();
     var now = journal.snapshotAt(position);
     var index = DiagramReader.readAll(journal, journal.end());

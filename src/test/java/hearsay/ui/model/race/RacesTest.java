@@ -18,7 +18,7 @@ import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.gossip.ShownCurve;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -118,7 +118,7 @@ class RacesTest {
 
   @Test
   void lostUpdateKeepsTheBar() {
-    press(() -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    press(() -> model.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     press(() -> model.links().isolate("n2"));
     update();
     press(() -> model.operations().operate("n2", 1));
@@ -155,7 +155,7 @@ class RacesTest {
                 + "ask: Sure?\n"
                 + "say: Pull.");
     press(() -> model.storyPlayer().play(story));
-    press(() -> model.choice().askFor(TwinVariant.of(GossipStyle.PULL)));
+    press(() -> model.choice().askFor(ComparisonVariant.of(GossipStyle.PULL)));
     for (int i = 0; i < 3; i++) {
       press(model.steps()::next);
     }
@@ -227,7 +227,7 @@ class RacesTest {
   }
 
   private void raceAgainstPull() {
-    press(() -> model.choice().askFor(TwinVariant.of(GossipStyle.PULL)));
+    press(() -> model.choice().askFor(ComparisonVariant.of(GossipStyle.PULL)));
     update();
   }
 

@@ -16,7 +16,7 @@ import hearsay.ui.model.rule.RuleStatus.Running;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.WindowPreset;
 import hearsay.ui.model.setup.ClusterChoice;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import hearsay.verify.rule.check.CheckOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,7 +163,7 @@ class RuleFilesTest {
   void storyPlaysBesideABuiltInRuleAndIsUndoneOnBoth() throws IOException {
     open(HUNDREDS);
     awaitStory("n1+1");
-    model.choice().askFor(TwinVariant.of(Rule.PN));
+    model.choice().askFor(ComparisonVariant.of(Rule.PN));
     lab.pulse();
 
     model.rules().askToPlay();
@@ -177,7 +177,7 @@ class RuleFilesTest {
   }
 
   private long twinValue() {
-    var node = model.twin().snapshot().orElseThrow().node("n1").orElseThrow();
+    var node = model.comparison().snapshot().orElseThrow().node("n1").orElseThrow();
     return node.state().asCounter().value().longValue();
   }
 
@@ -210,12 +210,12 @@ class RuleFilesTest {
     open(HUNDREDS);
     incrementN1();
     var saved = new ArrayList<Path>();
-    model.sessions().save(directory.resolve("run"), saved::add);
+    model.recordings().save(directory.resolve("run"), saved::add);
     lab.until(() -> !saved.isEmpty());
     model.choice().askFor(Rule.PN);
     lab.pulse();
     var running = model.cluster();
-    model.sessions().open(saved.getFirst());
+    model.recordings().open(saved.getFirst());
     lab.until(model.timeline()::isRecording);
     model.timeline().toEnd();
     lab.pulse();

@@ -10,7 +10,7 @@ import hearsay.journal.causality.Causality;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spread.Rumour;
 import hearsay.ui.model.PulsedLab;
 import java.io.IOException;
@@ -104,7 +104,7 @@ class InsightTest {
     insight().trace(position);
     insight().selectionProperty().set(new Selection.Event(position));
 
-    lab.model().sessions().show(new Session(recorded(), List.of(), Map.of(), 0), "another");
+    lab.model().recordings().show(new Recording(recorded(), List.of(), Map.of(), 0), "another");
     lab.pulse();
 
     assertThat(insight().highlightProperty().get()).isEqualTo(SelectionState.Highlight.NONE);

@@ -69,7 +69,7 @@ class CartChoiceTest {
   @Test
   void cartIsComparedOnlyWithCarts() throws IOException {
     try (var lab = new PulsedLab(CART)) {
-      assertThat(lab.model().twin().variants())
+      assertThat(lab.model().comparison().variants())
           .map(variant -> variant.change().apply(CART))
           .containsExactly(
               CART.withRule(Rule.SIBLINGS),
@@ -83,8 +83,8 @@ class CartChoiceTest {
   void changingToACartEndsTheComparisonOfCounters() throws IOException {
     try (var lab = new PulsedLab()) {
       var model = lab.model();
-      model.choice().askFor(TwinVariant.of(Rule.VERSIONED));
-      lab.until(model.twin()::isRunning);
+      model.choice().askFor(ComparisonVariant.of(Rule.VERSIONED));
+      lab.until(model.comparison()::isRunning);
 
       model.choice().askFor(Rule.OR_SET);
       assertThat(model.gate().confirmation().questionProperty().get())
@@ -92,7 +92,7 @@ class CartChoiceTest {
       model.gate().confirmation().confirm();
       lab.until(() -> lab.now().rule().equals(Rule.OR_SET));
 
-      assertThat(model.twin().isRunning()).isFalse();
+      assertThat(model.comparison().isRunning()).isFalse();
     }
   }
 
@@ -104,7 +104,7 @@ class CartChoiceTest {
       cart.until(() -> cart.now().node("n1").orElseThrow().state().version().signum() > 0);
       var moment = cart.now();
 
-      lab.model().sessions().show(cart.model().sessions().current(), "cart");
+      lab.model().recordings().show(cart.model().recordings().current(), "cart");
       lab.model().timeline().toEnd();
       lab.pulse();
       lab.model().links().isolate("n1");

@@ -102,8 +102,9 @@ class DeliveryOrderChoiceTest {
 
     assertThat(atN3(lab.now())).isEqualTo("-1, 0 buffered");
     assertThat(atN3(other())).isEqualTo("0, 1 buffered");
-    assertThat(model.twin().mainTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_FIFO));
-    assertThat(model.twin().otherTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_CAUSAL));
+    assertThat(model.comparison().mainTitle()).isEqualTo(ClusterChoice.name(Rule.OPERATIONS_FIFO));
+    assertThat(model.comparison().otherTitle())
+        .isEqualTo(ClusterChoice.name(Rule.OPERATIONS_CAUSAL));
 
     model.steps().back();
     settle();
@@ -115,7 +116,7 @@ class DeliveryOrderChoiceTest {
     settle();
     model.choice().confirmation().confirm(); // the comparison ends
     settle();
-    assertThat(model.twin().isRunning()).isFalse();
+    assertThat(model.comparison().isRunning()).isFalse();
     assertThat(lab.now().waiting()).hasSize(1);
   }
 
@@ -175,7 +176,7 @@ class DeliveryOrderChoiceTest {
   @Test
   void onlyComparisonsThatBothSidesSupportAreOffered() {
     var fifo = ClusterSettings.of(3).withRule(Rule.OPERATIONS_FIFO);
-    assertThat(TwinVariant.offers(fifo, 3))
+    assertThat(ComparisonVariant.offers(fifo, 3))
         .map(offer -> offer.change().apply(fifo))
         .containsExactly(
             fifo.withRule(Rule.PN),
@@ -191,7 +192,7 @@ class DeliveryOrderChoiceTest {
   }
 
   private static List<Rule> offeredRules(ClusterSettings settings, int nodes) {
-    return TwinVariant.offers(settings, nodes).stream()
+    return ComparisonVariant.offers(settings, nodes).stream()
         .map(offer -> offer.change().apply(settings).rule())
         .toList();
   }
@@ -224,7 +225,7 @@ class DeliveryOrderChoiceTest {
   }
 
   private void compareWith(Rule rule) {
-    model.choice().askFor(TwinVariant.of(rule));
+    model.choice().askFor(ComparisonVariant.of(rule));
     settleWithoutAQuestion();
   }
 
@@ -245,13 +246,13 @@ class DeliveryOrderChoiceTest {
   private void settle() {
     lab.pulse();
     lab.until(() ->
-        !model.twin().isRunning()
-            || !Objects.requireNonNull(model.twin().shownProperty().get()).isBusy());
+        !model.comparison().isRunning()
+            || !Objects.requireNonNull(model.comparison().shownProperty().get()).isBusy());
     lab.pulse();
   }
 
   private ClusterSnapshot other() {
-    return model.twin().snapshot().orElseThrow();
+    return model.comparison().snapshot().orElseThrow();
   }
 
   private static String atN3(ClusterSnapshot snapshot) {

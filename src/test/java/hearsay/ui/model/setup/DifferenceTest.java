@@ -13,7 +13,7 @@ class DifferenceTest {
   @ParameterizedTest
   @CsvSource({"EARLY_ACK, early-ack.name", "AMNESIA, amnesia.name", "ADDITION,"})
   void aMistakeThatGoesWithTheLogIsNamedInItsPlace(InjectedBug mistake, String name) {
-    assertThat(TwinVariant.Aspect.LOG.text(ClusterSettings.of(2).withBug(mistake)))
+    assertThat(ComparisonVariant.Aspect.LOG.text(ClusterSettings.of(2).withBug(mistake)))
         .isEqualTo(
             name == null
                 ? LAB.text("difference.no_log")

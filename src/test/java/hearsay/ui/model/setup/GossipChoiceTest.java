@@ -123,23 +123,24 @@ class GossipChoiceTest {
 
     assertThat(lab.caption().text())
         .endsWith(ClusterSettings.gossipRefusal(PUSH, lab.now()).orElseThrow());
-    assertThat(model.twin().isRunning()).isFalse();
+    assertThat(model.comparison().isRunning()).isFalse();
   }
 
   @Test
   void quorumsCanBeComparedInASceneThatBeganInRounds() {
     choose(GossipMode.TREE);
     press(() -> model.choice().consistency().set(Consistency.MAJORITY));
-    press(() -> model.choice().askFor(TwinVariant.of(Consistency.EVENTUAL)));
+    press(() -> model.choice().askFor(ComparisonVariant.of(Consistency.EVENTUAL)));
 
-    assertThat(model.twin().isRunning()).isTrue();
+    assertThat(model.comparison().isRunning()).isTrue();
   }
 
   @Test
   void onlyARaceChangesTheGossipOfTheOtherSide() {
     var own = ClusterSettings.of(30).withGossipMode(RUMOUR).withManual(true);
 
-    var others = TwinVariant.offers(own, 30).stream().map(it -> it.otherSettings(own)).toList();
+    var others =
+        ComparisonVariant.offers(own, 30).stream().map(it -> it.otherSettings(own)).toList();
 
     assertThat(others).allMatch(it -> it.gossip().equals(own.gossip()) && it.isManual());
     assertThat(others)

@@ -20,9 +20,9 @@ class ResetPromptTest {
       lab.model().nodes().setClockOffset("n1", 10_000);
       settle(lab);
 
-      lab.model().choice().askFor(TwinVariant.of(Rule.OR_SET));
+      lab.model().choice().askFor(ComparisonVariant.of(Rule.OR_SET));
       assertThat(question(lab)).isEmpty();
-      lab.until(lab.model().twin()::isRunning);
+      lab.until(lab.model().comparison()::isRunning);
       assertThat(lab.now().node("n1").orElseThrow().clockOffsetMillis()).isEqualTo(10_000);
 
       lab.model().steps().back();

@@ -13,7 +13,7 @@ import hearsay.journal.steps.StepLog;
 import hearsay.run.RunController;
 import hearsay.run.StepTargets;
 import hearsay.ui.model.TypedStory;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
@@ -309,7 +309,7 @@ class BackAndNextTest {
   @Test
   void aMessageNameMeansTheSameOnBothSidesOfAComparison() {
     switchManual(true);
-    user.act(it -> it.choice().askFor(TwinVariant.of(Consistency.MAJORITY)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Consistency.MAJORITY)));
     user.increment("n1");
     user.next();
     user.increment("n2");
@@ -320,10 +320,11 @@ class BackAndNextTest {
             .orElseThrow();
     var before = user.pictures();
 
-    user.act(it -> it.twin().shownProperty().get().links().messages().deliver(reply));
+    user.act(it -> it.comparison().shownProperty().get().links().messages().deliver(reply));
 
     assertThat(user.pictures()).isEqualTo(before);
-    assertThat(user.model.twin().shownProperty().get().captions().currentProperty().get().text())
+    assertThat(
+            user.model.comparison().shownProperty().get().captions().currentProperty().get().text())
         .isEqualTo(Texts.of(StepTargets.class).get("sides.message", "m2", "n1"));
     assertThat(user.sides())
         .allSatisfy(side ->

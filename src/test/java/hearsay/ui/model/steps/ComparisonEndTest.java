@@ -6,7 +6,7 @@ import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.ui.model.presentation.Presentation;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class ComparisonEndTest {
   }
 
   private void compareWithVersionedCounter() {
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     assertThat(user.sides()).hasSize(2);
   }
 
@@ -57,7 +57,7 @@ class ComparisonEndTest {
     assertThat(user.model.steps().scenesProperty().get().canReturn()).isTrue();
     assertThat(words()).isEqualTo(Presentation.placeholder("words.withheld").toString());
 
-    user.act(isByReturn ? it -> it.steps().returnToStory() : it -> it.twin().end());
+    user.act(isByReturn ? it -> it.steps().returnToStory() : it -> it.comparison().end());
 
     assertThat(user.pictures()).isEqualTo(before);
     assertThat(user.model.presentation().get().press()).isEqualTo(press);

@@ -13,7 +13,7 @@ import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabOptions;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
@@ -31,14 +31,14 @@ class DeliveryModeTest {
       assertThat(lab.now().isManual()).isTrue();
       model.choice().askFor(Rule.VERSIONED);
       lab.pulse();
-      model.choice().askFor(TwinVariant.of(Rule.PN));
+      model.choice().askFor(ComparisonVariant.of(Rule.PN));
       lab.pulse();
       assertThat(lab.now().rule()).isEqualTo(Rule.VERSIONED);
       assertThat(lab.now().isManual()).isTrue();
-      assertThat(model.twin().snapshot().orElseThrow().isManual()).isTrue();
+      assertThat(model.comparison().snapshot().orElseThrow().isManual()).isTrue();
 
       model.delivery().toggle();
-      lab.until(() -> !model.twin().snapshot().orElseThrow().isManual());
+      lab.until(() -> !model.comparison().snapshot().orElseThrow().isManual());
       model.run().startOver();
       lab.pulse();
       assertThat(lab.now().isManual()).isFalse();

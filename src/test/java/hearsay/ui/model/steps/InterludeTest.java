@@ -14,7 +14,7 @@ import hearsay.story.Story;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
@@ -61,7 +61,7 @@ class InterludeTest {
   static Stream<Improvisation> improvisations() {
     Consumer<LabViewModel> like = it -> it.operations().operate("n2", 1);
     Consumer<LabViewModel> crash = it -> it.gate().take(new Step.Crash("n3"));
-    Consumer<LabViewModel> compare = it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED));
+    Consumer<LabViewModel> compare = it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED));
     Consumer<LabViewModel> otherType =
         it -> it.choice().start(Scene.Kind.USER, it.choice().setupWith(Rule.VERSIONED), () -> {});
     var liked = WORDS.get("undone.update", "Ben", "+1");

@@ -8,7 +8,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.EventLabels;
 import hearsay.journal.text.GossipText;
 import hearsay.run.Run;
@@ -183,7 +183,7 @@ class LectureStepsTest {
     assertThat(scenes().isShown()).isFalse();
     assertThat(user.model.notes().storyProperty().get()).isEmpty();
 
-    var session = new Session(user.model.timeline().journal(), List.of(), Map.of(), 0);
+    var session = new Recording(user.model.timeline().journal(), List.of(), Map.of(), 0);
     user.act(it -> it.timeline().showStart(Run.of(session, () -> "recording")));
     click(1);
     assertThat(user.values()).containsOnly(2L);

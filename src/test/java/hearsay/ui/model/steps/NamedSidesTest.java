@@ -14,7 +14,7 @@ import hearsay.journal.text.StepText;
 import hearsay.journal.verdict.Verdict;
 import hearsay.story.CommandParser;
 import hearsay.ui.model.narration.claim.PartitionStatus;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +58,7 @@ class NamedSidesTest {
 
   @Test
   void bothHalvesOfAComparisonHaveTheNames() {
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     take(SPLIT);
 
     assertThat(names()).containsExactly("West", "East", "West", "East");

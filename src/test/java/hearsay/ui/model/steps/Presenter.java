@@ -85,7 +85,7 @@ final class Presenter implements AutoCloseable {
 
   /// The states shown: the main one, and that of the other side of a comparison.
   List<ClusterSnapshot> sides() {
-    return Stream.concat(Stream.of(lab.now()), model.twin().snapshot().stream()).toList();
+    return Stream.concat(Stream.of(lab.now()), model.comparison().snapshot().stream()).toList();
   }
 
   /// Describes all that a step can change, apart from times and the random part of replica IDs.

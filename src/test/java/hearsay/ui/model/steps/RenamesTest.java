@@ -6,11 +6,11 @@ import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Step;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.text.SideNames;
 import hearsay.story.CommandParser;
 import hearsay.ui.model.Renames.Target;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -209,7 +209,7 @@ class RenamesTest {
     take("isolate n3");
     renameNode("n1", "Lima");
     renameSide("n3", "East");
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
 
     renameNode("n2", "Oslo");
     renameSide("n1", "West");
@@ -260,8 +260,8 @@ class RenamesTest {
     renameSide("n3", "East");
     var file = folder.resolve("named.hearsay");
 
-    SessionFile.write(file, user.model.sessions().current(), _ -> {});
-    var open = user.model.sessions().load(file, _ -> {});
+    RecordingFile.write(file, user.model.recordings().current(), _ -> {});
+    var open = user.model.recordings().load(file, _ -> {});
     user.act(_ -> open.run());
     user.next();
 

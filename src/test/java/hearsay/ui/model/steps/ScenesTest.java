@@ -15,7 +15,7 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.StepTargets;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ class ScenesTest {
     user.open(CART);
     next(4);
 
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.OR_SET)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.OR_SET)));
     assertThat(user.list().taken()).isEqualTo(4);
     user.next();
 
@@ -187,7 +187,7 @@ class ScenesTest {
     user.next();
     user.act(it -> it.operations().operate("n2", new Operation.Add(Item.BREAD)));
 
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.OR_SET)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.OR_SET)));
     assertThat(cartsAtN1()).hasSize(2).containsOnly(Set.of(Item.MILK, Item.BREAD));
     user.back();
     next(4);
@@ -198,7 +198,7 @@ class ScenesTest {
   @Test
   void aComparisonEndsAtAStartOverOfAStory() {
     user.open("nodes 2; manual off; n1+1; start over; n1+2");
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     user.next();
     assertThat(user.sides()).hasSize(2);
 
@@ -211,7 +211,7 @@ class ScenesTest {
   @Test
   void aComparisonEndsWithItsSceneOfALecture() {
     user.open("scene: A\nnodes 3; n1+1\nscene: B\nnodes 3; consistency majority");
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     user.act(it -> it.run().startOver());
     user.next();
     assertThat(user.sides()).hasSize(2);
@@ -225,7 +225,7 @@ class ScenesTest {
 
   @Test
   void aComparisonDoesNotChangeTheSetupOfAStoryThatIsOpened() {
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
 
     user.open("scene:\nnodes 3; consistency majority; n1+1");
 
@@ -239,7 +239,7 @@ class ScenesTest {
     user.act(it -> it.choice().consistency().set(Consistency.MAJORITY));
     user.increment("n1");
 
-    user.act(it -> it.choice().askFor(TwinVariant.of(Consistency.EVENTUAL)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Consistency.EVENTUAL)));
 
     assertThat(user.sides())
         .map(ClusterSnapshot::consistency)
@@ -252,7 +252,7 @@ class ScenesTest {
     user.open("nodes 3; manual off; n1+1; cut n2-n3; n1+1");
     next(3);
 
-    user.act(it -> it.choice().askFor(TwinVariant.of(Topology.STAR)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Topology.STAR)));
 
     assertThat(user.list().taken()).isEqualTo(1);
     assertThat(user.model.presentation().get().words().orElseThrow().text())
@@ -263,7 +263,7 @@ class ScenesTest {
   void nextPlaysAReplayedStepAtTheChosenDelay() {
     user.act(it -> it.pace().change(1_000_000_000));
     user.increment("n1");
-    user.act(it -> it.choice().askFor(TwinVariant.of(Rule.VERSIONED)));
+    user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)));
     user.back();
 
     user.model.steps().next();

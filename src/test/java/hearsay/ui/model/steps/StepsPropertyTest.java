@@ -13,10 +13,10 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -167,9 +167,10 @@ class StepsPropertyTest {
                 .withHost(host));
     switch (mode) {
       case MANUAL_QUORUMS -> user.act(it -> it.choice().consistency().set(Consistency.MAJORITY));
-      case COMPARISON -> user.act(it -> it.choice().askFor(TwinVariant.of(Consistency.MAJORITY)));
+      case COMPARISON ->
+          user.act(it -> it.choice().askFor(ComparisonVariant.of(Consistency.MAJORITY)));
       case AUTOMATIC_COMPARISON ->
-          user.act(it -> it.choice().askFor(TwinVariant.of(Rule.SIBLINGS)));
+          user.act(it -> it.choice().askFor(ComparisonVariant.of(Rule.SIBLINGS)));
       default -> {}
     }
     return user;
@@ -194,9 +195,9 @@ class StepsPropertyTest {
         user.open(author.copy());
         return actions;
       }
-      SessionFile.write(file, author.model.sessions().current(), _ -> {});
+      RecordingFile.write(file, author.model.recordings().current(), _ -> {});
     }
-    user.model.sessions().open(file);
+    user.model.recordings().open(file);
     user.lab.until(user.model.timeline()::isRecording);
     return actions;
   }

@@ -18,7 +18,7 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.message.Caption;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -133,28 +133,30 @@ class StepsTest {
   void comparedRulesShareStepsAndRefuseOneThatOnlyOneOfThemCanTake() {
     model.choice().askFor(Rule.SIBLINGS);
     lab.pulse();
-    model.choice().askFor(TwinVariant.of(Rule.OR_SET));
+    model.choice().askFor(ComparisonVariant.of(Rule.OR_SET));
     lab.pulse();
     TypedStory.open(model, "n1+milk n1>n2 n1-milk n2+eggs n2>n1");
     press(5);
-    assertThat(model.twin().differingProperty().get()).containsExactly("n1");
+    assertThat(model.comparison().differingProperty().get()).containsExactly("n1");
 
     model.operations().operate("n1", new Operation.Remove(Item.MILK));
     settle();
     assertThat(lab.caption().text())
         .isEqualTo(Texts.of(StepTargets.class).get("sides.item", "n1", CartNames.item(Item.MILK)));
-    twin().operations().operate("n2", new Operation.Add(Item.BREAD));
+    comparison().operations().operate("n2", new Operation.Add(Item.BREAD));
     settle();
     assertThat(waiting(now())).isEqualTo(waiting(twinNow())).hasSize(1);
 
     model.steps().back();
     settle();
     assertThat(waiting(now())).isEqualTo(waiting(twinNow())).isEmpty();
-    assertThat(model.twin().differingProperty().get()).containsExactly("n1");
+    assertThat(model.comparison().differingProperty().get()).containsExactly("n1");
     model.steps().back();
     settle();
-    assertThat(model.twin().differingProperty().get()).isEmpty();
-    assertThat(twin().steps().listProperty().get().taken()).isEqualTo(labels().size()).isEqualTo(4);
+    assertThat(model.comparison().differingProperty().get()).isEmpty();
+    assertThat(comparison().steps().listProperty().get().taken())
+        .isEqualTo(labels().size())
+        .isEqualTo(4);
   }
 
   @Test
@@ -184,7 +186,7 @@ class StepsTest {
   }
 
   private void settle() {
-    lab.until(() -> !model.twin().isRunning() || !twin().isBusy());
+    lab.until(() -> !model.comparison().isRunning() || !comparison().isBusy());
     lab.pulse();
   }
 
@@ -193,12 +195,12 @@ class StepsTest {
     model.gate().take(new Step.Deliver(message, to));
   }
 
-  private LabViewModel twin() {
-    return Objects.requireNonNull(model.twin().shownProperty().get());
+  private LabViewModel comparison() {
+    return Objects.requireNonNull(model.comparison().shownProperty().get());
   }
 
   private ClusterSnapshot twinNow() {
-    return model.twin().snapshot().orElseThrow();
+    return model.comparison().snapshot().orElseThrow();
   }
 
   private ClusterSnapshot now() {

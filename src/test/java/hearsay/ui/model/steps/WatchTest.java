@@ -13,7 +13,7 @@ import hearsay.story.Press;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.course.CourseTopic.Part;
-import hearsay.teach.practice.Topic;
+import hearsay.teach.practice.PracticeTopic;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.TopicScenes.Forward;
@@ -219,7 +219,7 @@ class WatchTest {
 
   @Test
   void neitherPracticeNorTheLectureWithTheSameScenesIsTheTopic() {
-    user.act(it -> it.study().practice().open(Topic.MERGE));
+    user.act(it -> it.study().practice().open(PracticeTopic.MERGE));
     assertThat(watching()).isEmpty();
 
     user.act(it -> it.run().present(BundledLecture.REPLICAS, 0));

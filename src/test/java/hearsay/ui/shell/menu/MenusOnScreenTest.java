@@ -9,7 +9,7 @@ import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.text.GossipText;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Concealed;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import hearsay.ui.shell.LabOnScreen;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionSearch;
@@ -32,7 +32,7 @@ class MenusOnScreenTest {
     for (var open :
         List.<Runnable>of(
             () -> model.choice().askFor(Rule.OR_SET),
-            () -> model.choice().askFor(TwinVariant.of(Rule.VERSIONED)),
+            () -> model.choice().askFor(ComparisonVariant.of(Rule.VERSIONED)),
             () -> model.choice().gossip().changeMode(_ -> GossipMode.of(GossipStyle.PULL)),
             () ->
                 new ActionSearch(lab.window().actions())
@@ -40,7 +40,7 @@ class MenusOnScreenTest {
                     .getFirst()
                     .action()
                     .run(),
-            () -> model.sessions().show(model.sessions().current(), "recording"),
+            () -> model.recordings().show(model.recordings().current(), "recording"),
             () -> model.lessons().opener().resume("one-click"))) {
       lab.until(() -> !lab.isShown("#firstScreen") && !model.isBusy());
       lab.run(open);
@@ -60,7 +60,7 @@ class MenusOnScreenTest {
     var model = lab.viewModel();
     var exports =
         new FileMenu(
-                model.sessions(),
+                model.recordings(),
                 model.storyFiles(),
                 model.lessons(),
                 model.progressFiles(),

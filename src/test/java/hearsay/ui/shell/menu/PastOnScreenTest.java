@@ -15,7 +15,7 @@ import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.ui.control.TimeScaleEvent;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.shell.LabOnScreen;
@@ -264,11 +264,11 @@ class PastOnScreenTest {
   void aSessionOpensWithABannerThatClosesIt() {
     clickAndSpread();
     var file = directory.resolve("lesson.hearsay");
-    lab.run(() -> lab.viewModel().sessions().save(file, saved -> {}));
+    lab.run(() -> lab.viewModel().recordings().save(file, saved -> {}));
     lab.until(() -> file.toFile().isFile());
-    lab.until(() -> lab.viewModel().sessions().progressProperty().get().isEmpty());
+    lab.until(() -> lab.viewModel().recordings().progressProperty().get().isEmpty());
 
-    lab.run(() -> lab.viewModel().sessions().open(file));
+    lab.run(() -> lab.viewModel().recordings().open(file));
 
     lab.until(() -> lab.isShown("#pastBanner"));
     lab.until(
@@ -306,11 +306,11 @@ class PastOnScreenTest {
     var story = Story.of(Rule.PN, "n1");
     IntStream.range(0, 10_000)
         .forEach(_ -> story.happens(new JournalEvent.Warned("n1", Detail.literal("again"))));
-    var session = new Session(story.spread(1), List.of(), Map.of(), 0);
+    var session = new Recording(story.spread(1), List.of(), Map.of(), 0);
     lab.click("#tab-events");
 
     lab.run(() -> {
-      lab.viewModel().sessions().show(session, "long");
+      lab.viewModel().recordings().show(session, "long");
       lab.viewModel().timeline().seek(9_000);
     });
 

@@ -77,9 +77,9 @@ class ScaleWindowTest {
     return new ScaleWindow(
         model.pulses(),
         model.appearance(),
-        model.sessions(),
+        model.recordings(),
         new FileMenu(
-            model.sessions(),
+            model.recordings(),
             model.storyFiles(),
             model.lessons(),
             model.progressFiles(),

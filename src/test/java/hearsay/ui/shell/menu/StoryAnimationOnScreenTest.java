@@ -30,7 +30,7 @@ class StoryAnimationOnScreenTest {
     lab.until(() -> model.timeline().positionProperty().get() == model.timeline().journal().end());
     var exports =
         new FileMenu(
-                model.sessions(),
+                model.recordings(),
                 model.storyFiles(),
                 model.lessons(),
                 model.progressFiles(),

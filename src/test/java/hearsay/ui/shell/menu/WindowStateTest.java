@@ -26,7 +26,7 @@ class WindowStateTest {
             {"time":0,"node":"order-processing-service-left","event":"tick"}
             {"time":0,"node":"order-processing-service-right","event":"tick"}
             """);
-    lab.run(() -> lab.viewModel().sessions().open(file));
+    lab.run(() -> lab.viewModel().recordings().open(file));
     lab.until(() -> lab.now().isTraced());
     lab.run(() -> lab.viewModel().appearance().stageProperty().set(StageView.GRAPH));
     lab.until(() -> lab.isShown("#name-order-processing-service-right"));

@@ -2,8 +2,8 @@ package hearsay.ui.shell.mode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.run.Interlude;
 import hearsay.run.Scene;
+import hearsay.run.UnwrittenPress;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import hearsay.teach.course.Course;
@@ -98,7 +98,8 @@ final class Invariants {
     var planBefore = plan();
     var watching = lab.study().scenes().now();
     boolean awaitsPick = watching.isPresent() && lab.picks().isAwaited();
-    hadInterlude = covered == null ? lab.timeline().script().interlude().isPresent() : hadInterlude;
+    hadInterlude =
+        covered == null ? lab.timeline().script().unwrittenPress().isPresent() : hadInterlude;
     boolean isAgreed = name.equals("answer yes") || name.equals("answer discard");
     var done = isAgreed ? asking : name;
     hasAsked = false;
@@ -140,9 +141,9 @@ final class Invariants {
           .isNotEqualTo(List.of(pressBefore, before.get("words"), wasInsidePress));
       // Steps that the editor has shown are kept instead.
       if (next == Presentation.Next.RETURNS && unsaved.isEmpty() && !before.has("editor")) {
-        assertThat(lab.timeline().script().interlude())
+        assertThat(lab.timeline().script().unwrittenPress())
             .as("Next says what it has undone")
-            .containsInstanceOf(Interlude.Return.class);
+            .containsInstanceOf(UnwrittenPress.Return.class);
       }
     }
   }
@@ -234,7 +235,7 @@ final class Invariants {
             .anyMatch(it -> it.begin() < place.position() && place.position() < it.end());
     if (expected.isPresent() && !isInStep) {
       var parts = now.get("lesson").equals("list") ? new String[] {"words"} : OF_LECTURE;
-      if (lab.timeline().script().interlude().isPresent()) { // it takes the place of the words
+      if (lab.timeline().script().unwrittenPress().isPresent()) { // it takes the place of the words
         parts = Stream.of(parts).filter(it -> !it.equals("words")).toArray(String[]::new);
       }
       assertThat(now.only(parts)).as("a lecture's press").isEqualTo(expected.get().only(parts));

@@ -41,7 +41,7 @@ class OpenByContentTest {
         window -> {
           window.lab.storyFiles().save(window);
           window.settle();
-          assertThat(window.lab.sessions().activity().recentFiles()).containsExactly(file);
+          assertThat(window.lab.recordings().activity().recentFiles()).containsExactly(file);
         });
 
     assertThat(file).content().contains("scene: One\nn1+1");

@@ -65,7 +65,7 @@ class RandomPressesTest {
                 Stream.of(BundledLecture.values())
                     .map(it -> "menu.course/lectures/lectures." + it.id());
             var found = Invariants.Reference.of(new Presses(window, samples), lectures.toList());
-            window.lab.sessions().save(samples.recording(), _ -> {});
+            window.lab.recordings().save(samples.recording(), _ -> {});
             window.settle();
             return found;
           }

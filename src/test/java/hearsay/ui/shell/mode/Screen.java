@@ -25,8 +25,8 @@ record Screen(Map<String, Object> parts) {
     parts.put("notes", lab.steps().storyPage().map(it -> it.note()));
     parts.put("next", lab.steps().storyPage().map(it -> it.next()));
     parts.put("lesson", lesson(lab.lessons().viewProperty().get()));
-    parts.put("recording", lab.sessions().recordingProperty().get());
-    parts.put("comparison", lab.twin().snapshot().isPresent());
+    parts.put("recording", lab.recordings().recordingProperty().get());
+    parts.put("comparison", lab.comparison().snapshot().isPresent());
     parts.put(
         "editor", lab.editor().shownProperty().get() ? lab.editor().textProperty().get() : "");
     parts.put("setup", setup(now));

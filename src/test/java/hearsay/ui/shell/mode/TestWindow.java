@@ -67,7 +67,7 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
     stage.setScene(new Scene(new Pane()));
     files =
         new FileMenu(
-            lab.sessions(),
+            lab.recordings(),
             lab.storyFiles(),
             lab.lessons(),
             lab.progressFiles(),
@@ -75,7 +75,7 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
             lab.timeline(),
             lab.appearance(),
             lab.momentLinks());
-    var scale = new ScaleWindow(lab.pulses(), lab.appearance(), lab.sessions(), files, stage);
+    var scale = new ScaleWindow(lab.pulses(), lab.appearance(), lab.recordings(), files, stage);
     var cluster = new ClusterMenus(lab, stage, scale, files);
     var overlays = new Overlays(lab.appearance());
     desktop.screens().set(List.of(Screens.LAPTOP));
@@ -146,7 +146,7 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
 
   private boolean isBusy() {
     return lab.isBusy()
-        || !lab.sessions().progressProperty().get().isEmpty()
+        || !lab.recordings().progressProperty().get().isEmpty()
         || (lab.lessons().viewProperty().get() instanceof Lessons.View.Choice
             && lab.lessons().contents().scenesProperty().get().isEmpty());
   }

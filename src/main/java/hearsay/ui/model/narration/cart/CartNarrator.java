@@ -14,12 +14,12 @@ import hearsay.journal.verdict.Explanation;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.Mentions;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.manual.ManualAnomalies;
@@ -112,7 +112,7 @@ public final class CartNarrator implements DataNarrator {
   }
 
   @Override
-  public Optional<Claim> claim(Topic topic) {
+  public Optional<Claim> claim(ClaimKind topic) {
     return switch (topic) {
       case STEP_ANOMALY -> situation.step().flatMap(step -> ManualAnomalies.ofCart(step, now));
       case INVITATION -> Claim.when(newest().isEmpty(), new CartClaim.Invitation());

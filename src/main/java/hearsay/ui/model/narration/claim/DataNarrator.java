@@ -9,15 +9,15 @@ import java.util.Optional;
 public interface DataNarrator {
   Verdict verdict();
 
-  /// Returns what the data has to say on a topic. [Topic#VERDICT] and [Topic#DETAILS] always have a
-  /// claim, and [Topic#INVITATION] has one until the first update.
-  Optional<Claim> claim(Topic topic);
+  /// Returns what the data has to say on a topic. [ClaimKind#VERDICT] and [ClaimKind#DETAILS]
+  /// always have a claim, and [ClaimKind#INVITATION] has one until the first update.
+  Optional<Claim> claim(ClaimKind topic);
 
   /// What to show beside the headline, given the line under it.
   List<Claim> totals(Claim line);
 
   /// Returns how the verdict ranks against the other topics.
   default Kind kind() {
-    return claim(Topic.VERDICT).orElseThrow().kind();
+    return claim(ClaimKind.VERDICT).orElseThrow().kind();
   }
 }

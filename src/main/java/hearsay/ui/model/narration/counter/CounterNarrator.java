@@ -11,11 +11,11 @@ import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.verdict.Verdict;
 import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.RuleValue;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.manual.ManualAnomalies;
 import hearsay.ui.model.narration.spread.SpreadNarrator;
@@ -57,7 +57,7 @@ public final class CounterNarrator implements DataNarrator {
   }
 
   @Override
-  public Optional<Claim> claim(Topic topic) {
+  public Optional<Claim> claim(ClaimKind topic) {
     return switch (topic) {
       case STEP_ANOMALY -> situation.step().flatMap(step -> ManualAnomalies.ofCounter(step, now));
       case INVITATION ->

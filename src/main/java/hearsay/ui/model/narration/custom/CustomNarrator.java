@@ -8,12 +8,12 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.RuleValue;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.claim.UpdateSummary;
 import hearsay.ui.model.narration.custom.CustomClaim.Defect;
 import java.util.List;
@@ -45,7 +45,7 @@ public final class CustomNarrator implements DataNarrator {
   }
 
   @Override
-  public Optional<Claim> claim(Topic topic) {
+  public Optional<Claim> claim(ClaimKind topic) {
     return switch (topic) {
       case INVITATION, RECONNECTED, LOSS -> ofType.claim(topic);
       case VERDICT -> defect.map(Claim.class::cast).or(() -> ofType.claim(topic));
@@ -67,7 +67,7 @@ public final class CustomNarrator implements DataNarrator {
   }
 
   private Optional<Claim> allRight() {
-    return kind() == Kind.CONVERGED && claim(Topic.INVITATION).isEmpty()
+    return kind() == Kind.CONVERGED && claim(ClaimKind.INVITATION).isEmpty()
         ? Optional.of(new CustomClaim.AllRight(now.running().size(), RuleValue.ofAllUpdates(now)))
         : Optional.empty();
   }
@@ -79,9 +79,9 @@ public final class CustomNarrator implements DataNarrator {
       return evidence();
     }
     if (verdict() instanceof Verdict.MergeFailed && defect.isEmpty()) {
-      return claim(Topic.DETAILS);
+      return claim(ClaimKind.DETAILS);
     }
-    return claim(Topic.DELIVERY)
+    return claim(ClaimKind.DELIVERY)
         .or(() -> evidence().filter(_ -> situation.recent().nodeChange().isEmpty()));
   }
 
@@ -111,7 +111,7 @@ public final class CustomNarrator implements DataNarrator {
   @Override
   public List<Claim> totals(Claim line) {
     if (defect.isPresent()) {
-      return claim(Topic.LOSS).stream().toList();
+      return claim(ClaimKind.LOSS).stream().toList();
     }
     return line instanceof CustomClaim.AllRight
         ? List.of()

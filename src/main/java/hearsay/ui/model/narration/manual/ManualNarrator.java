@@ -12,11 +12,11 @@ import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.model.narration.claim.Arrival;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.ClusterClaim;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.LabelledEvent;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +46,7 @@ public final class ManualNarrator {
             .filter(it -> it.addsToData() && it.position() >= step.position())
             .map(LabelledEvent::working);
     made = step.move() instanceof Step.Deliver it ? delivered(it.message()) : move(step);
-    anomaly = data.claim(Topic.STEP_ANOMALY);
+    anomaly = data.claim(ClaimKind.STEP_ANOMALY);
   }
 
   public ManualClaim.Step made() {
@@ -118,8 +118,8 @@ public final class ManualNarrator {
       return new ManualClaim.Cause(it);
     } else if (headline instanceof ManualClaim.NewThenOld it) {
       return new ManualClaim.ReadOrder(it);
-    } else if (data.claim(Topic.ORDERING).filter(headline::equals).isPresent()) {
-      return data.claim(Topic.STEP_EFFECT).orElseThrow();
+    } else if (data.claim(ClaimKind.ORDERING).filter(headline::equals).isPresent()) {
+      return data.claim(ClaimKind.STEP_EFFECT).orElseThrow();
     }
     var parts = new ArrayList<Claim>();
     if (!headline.equals(made)) {
@@ -171,7 +171,7 @@ public final class ManualNarrator {
     var result =
         defect()
             .or(() -> step.delivery().map(this::result))
-            .or(() -> data.claim(Topic.IGNORED_UPDATE));
+            .or(() -> data.claim(ClaimKind.IGNORED_UPDATE));
     var sent = waits(it -> it.position() > step.position());
     var parts = Stream.concat(result.stream(), sent.stream()).toList();
     return parts.isEmpty() ? List.of(withoutMessage()) : parts;
@@ -180,7 +180,7 @@ public final class ManualNarrator {
   /// The reason for a wrong cart or a rule's defect matters more than the arithmetic of one merge.
   private Optional<Claim> defect() {
     var hasReasons = now.rule().isCustom() || !now.rule().type().isCounter();
-    return hasReasons && data.kind().isWrong() ? data.claim(Topic.MERGE) : Optional.empty();
+    return hasReasons && data.kind().isWrong() ? data.claim(ClaimKind.MERGE) : Optional.empty();
   }
 
   private Claim result(FrameDelivered delivery) {
@@ -191,7 +191,7 @@ public final class ManualNarrator {
     } else if (delivery.reception() == Reception.REFUSED) {
       return new ManualClaim.Refused(node, delivery.reason());
     }
-    return data.claim(Topic.DELIVERY).orElseGet(() -> shows(node));
+    return data.claim(ClaimKind.DELIVERY).orElseGet(() -> shows(node));
   }
 
   /// A message that has receivers may still be crossing its sockets.

@@ -8,10 +8,10 @@ import hearsay.journal.event.Step;
 import hearsay.journal.recent.ManualStep;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +28,7 @@ public record OperationNarrator(StatusInput situation, OperationFacts facts, Dat
   }
 
   @Override
-  public Optional<Claim> claim(Topic topic) {
+  public Optional<Claim> claim(ClaimKind topic) {
     return switch (topic) {
       case ORDERING -> ordering().map(it -> it);
       case STEP_ANOMALY, HEALED -> Optional.empty();

@@ -5,10 +5,10 @@ import hearsay.journal.snapshot.GossipRounds;
 import hearsay.journal.verdict.Settling;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Claim;
+import hearsay.ui.model.narration.claim.ClaimKind;
 import hearsay.ui.model.narration.claim.DataNarrator;
 import hearsay.ui.model.narration.claim.Kind;
 import hearsay.ui.model.narration.claim.StatusInput;
-import hearsay.ui.model.narration.claim.Topic;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +46,12 @@ public final class RoundNarrator implements DataNarrator {
   }
 
   @Override
-  public Optional<Claim> claim(Topic topic) {
+  public Optional<Claim> claim(ClaimKind topic) {
     return switch (topic) {
       case VERDICT ->
           verdict() instanceof Verdict.Spreading ? Optional.of(progress()) : counter.claim(topic);
       case MERGE ->
-          counter.claim(Topic.HEALED).filter(_ -> isOver).flatMap(_ -> counter.claim(topic));
+          counter.claim(ClaimKind.HEALED).filter(_ -> isOver).flatMap(_ -> counter.claim(topic));
       case SPREAD -> line.filter(_ -> isLineNews());
       case RECONNECTED -> Optional.empty();
       case INTRODUCTION -> counter.claim(topic).flatMap(_ -> teach(Principle.of(rounds.mode())));
@@ -78,7 +78,7 @@ public final class RoundNarrator implements DataNarrator {
   /// Describes rounds that have no outcome of their own. A wrong result matters more than they do.
   private Optional<Claim> course() {
     if (kind().isWrong() && situation.updates().size() > 1 && now.isAgreed()) {
-      return counter.claim(Topic.SPREAD); // names the concurrent updates that were lost
+      return counter.claim(ClaimKind.SPREAD); // names the concurrent updates that were lost
     } else if (isOver || isUntouched() || kind().isWrong() || kind() == Kind.UNAVAILABLE) {
       return Optional.empty();
     } else if (needsNext() && rounds.shownRound() == 0) {
@@ -104,7 +104,7 @@ public final class RoundNarrator implements DataNarrator {
   }
 
   private boolean isUntouched() {
-    return counter.claim(Topic.INVITATION).isPresent();
+    return counter.claim(ClaimKind.INVITATION).isPresent();
   }
 
   @Override

@@ -26,7 +26,7 @@ final class Originals {
   private final List<Origin> origins = new ArrayList<>();
   private final Map<String, @Nullable Object> unused = new HashMap<>();
   private final Map<List<Object>, String> byContent = new HashMap<>();
-  private boolean sharesTwins;
+  private boolean sharesLookAlikes;
   private boolean internsStrings;
   private @Nullable String shared;
 
@@ -37,7 +37,7 @@ final class Originals {
   /// Sets how arguments are passed, by the keyword of a `Handling`.
   void handle(@Nullable String keyword) {
     internsStrings = "interned".equals(keyword);
-    sharesTwins = internsStrings || "shared".equals(keyword);
+    sharesLookAlikes = internsStrings || "shared".equals(keyword);
   }
 
   /// Makes a call and returns the reply.
@@ -55,7 +55,7 @@ final class Originals {
     var number = String.valueOf(origins.size());
     origins.add(new Origin(request, outline.content(), copyOrNull(state)));
     var reply = new HashMap<String, Object>(Map.of("state", number, "text", outline.content()));
-    Twins.within(state).ifPresent(name -> reply.put("twins", name));
+    LookAlikes.within(state).ifPresent(name -> reply.put("twins", name));
     if (shared != null) {
       reply.put("shared", shared);
     }
@@ -97,11 +97,11 @@ final class Originals {
 
   private @Nullable Object call(Map<String, String> request, List<@Nullable Object> states)
       throws ReflectiveOperationException {
-    if (sharesTwins && states.size() == 2) {
-      var twins = Twins.between(states.getFirst(), states.getLast());
-      if (!twins.isEmpty()) {
-        shared = Shape.of(twins.keySet().iterator().next()).name();
-        states.set(1, Copier.copyOf(states.getLast(), twins));
+    if (sharesLookAlikes && states.size() == 2) {
+      var lookAlikes = LookAlikes.between(states.getFirst(), states.getLast());
+      if (!lookAlikes.isEmpty()) {
+        shared = Shape.of(lookAlikes.keySet().iterator().next()).name();
+        states.set(1, Copier.copyOf(states.getLast(), lookAlikes));
       }
     }
     var fields = new HashMap<>(request);

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// What a problem is about. A keyword is part of its problems' seed, so it never changes.
-public enum Topic {
+public enum PracticeTopic {
   LAMPORT("lamport", Rule.PN, EventLabels.LAMPORT),
   VECTOR("vector", Rule.PN, EventLabels.VECTOR),
   MERGE("merge", Rule.PN, EventLabels.STATE),
@@ -18,26 +18,26 @@ public enum Topic {
   FIFO("fifo", Rule.OPERATIONS_FIFO, EventLabels.VERSION),
   CAUSAL("causal", Rule.OPERATIONS_CAUSAL, EventLabels.VERSION);
 
-  private static final Texts TEXTS = Texts.of(Topic.class);
+  private static final Texts TEXTS = Texts.of(PracticeTopic.class);
 
   private final String keyword;
   private final Rule rule;
   private final EventLabels labels;
 
-  Topic(String keyword, Rule rule, EventLabels labels) {
+  PracticeTopic(String keyword, Rule rule, EventLabels labels) {
     this.keyword = keyword;
     this.rule = rule;
     this.labels = labels;
   }
 
   /// Parses a [#keyword], ignoring case.
-  public static Optional<Topic> parse(String text) {
+  public static Optional<PracticeTopic> parse(String text) {
     return Stream.of(values()).filter(it -> it.keyword.equalsIgnoreCase(text)).findFirst();
   }
 
   /// Returns the topic that explains these labels. Clocks are the same under every rule, and
   /// versions under every rule for carts.
-  static Optional<Topic> of(EventLabels labels, Rule rule) {
+  static Optional<PracticeTopic> of(EventLabels labels, Rule rule) {
     return Stream.of(values())
         .filter(it -> it.labels == labels)
         .filter(it ->

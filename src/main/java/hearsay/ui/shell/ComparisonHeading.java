@@ -17,7 +17,7 @@ import javafx.scene.layout.Priority;
 /// The heading of one side of a comparison. It names the setting that differs and, after a race,
 /// the side's result. In rounds it always has the height of a result, so that the nodes do not move
 /// when the race ends. JavaFX thread only.
-final class TwinHeading extends HBox {
+final class ComparisonHeading extends HBox {
   private static final PseudoClass RACE = PseudoClass.getPseudoClass("race");
   private static final PseudoClass WON = PseudoClass.getPseudoClass("won");
 
@@ -33,7 +33,7 @@ final class TwinHeading extends HBox {
   private final Label label = new Label();
 
   /// @param buttons stand after the text
-  TwinHeading(
+  ComparisonHeading(
       String id,
       LabViewModel main,
       Supplier<String> title,
@@ -52,7 +52,7 @@ final class TwinHeading extends HBox {
 
   void refresh() {
     var race = main.races().resultProperty().get();
-    var isRace = main.twin().isRunning() && main.snapshotProperty().get().rounds().isOn();
+    var isRace = main.comparison().isRunning() && main.snapshotProperty().get().rounds().isOn();
     var hasWon = race.filter(it -> it.hasWon(side.apply(it))).isPresent();
     label.setText(race.map(it -> it.heading(side.apply(it))).orElseGet(title));
     pseudoClassStateChanged(RACE, isRace);

@@ -1,14 +1,14 @@
-package hearsay.ui.model.session;
+package hearsay.ui.model.recording;
 
 import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
-import hearsay.journal.importer.SessionLoader;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
+import hearsay.journal.importer.RecordingLoader;
 import hearsay.run.Run;
 import hearsay.run.RunController;
 import hearsay.run.Script;
@@ -45,18 +45,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Commands that save, open and export recordings in the background. A failed command shows a
 /// notice and leaves the view unchanged. Application thread only.
-public final class Sessions {
-  private static final Texts TEXTS = Texts.of(Sessions.class);
+public final class Recordings {
+  private static final Texts TEXTS = Texts.of(Recordings.class);
 
   private final Timeline timeline;
   private final RunController controller;
   private final ModeSwitch modes;
   private final Confirmation confirmation;
-  private final Comparison twin;
+  private final Comparison comparison;
   private final Captions captions;
   private final Notices notices;
   private final UserActivity activity;
-  private final ShownSession shown;
+  private final ShownRecording shown;
   private final BackgroundWork work = new BackgroundWork();
   private final SavedFile savedFile = new SavedFile();
   private String seedLabel = "";
@@ -65,13 +65,13 @@ public final class Sessions {
   /// The runs that the user could reach when the displayed run last changed.
   private List<Run> reachable;
 
-  public Sessions(
+  public Recordings(
       Timeline timeline,
       RunController controller,
       ModeSwitch modes,
       Confirmation confirmation,
-      Comparison twin,
-      ShownSession shown,
+      Comparison comparison,
+      ShownRecording shown,
       Captions captions,
       Notices notices,
       UserActivity activity) {
@@ -80,7 +80,7 @@ public final class Sessions {
     this.controller = controller;
     this.confirmation = confirmation;
     this.modes = modes;
-    this.twin = twin;
+    this.comparison = comparison;
     this.shown = shown;
     this.captions = captions;
     this.notices = notices;
@@ -118,7 +118,9 @@ public final class Sessions {
   public String pictureTitle() {
     var title = recordingProperty().get();
     var name = title.isEmpty() ? "Hearsay" : title;
-    return twin.snapshot().isPresent() ? Direction.isolated(name) + " · " + twin.mainTitle() : name;
+    return comparison.snapshot().isPresent()
+        ? Direction.isolated(name) + " · " + comparison.mainTitle()
+        : name;
   }
 
   /// Progress text of the current file task; empty when idle.
@@ -130,7 +132,7 @@ public final class Sessions {
     work.cancel();
   }
 
-  public Session current() {
+  public Recording current() {
     return shown.current();
   }
 
@@ -144,8 +146,8 @@ public final class Sessions {
     lessonStamp = playing;
   }
 
-  private Session labelledForGrading(Session session) {
-    var stamped = lessonStamp.get().map(stamp -> stamp.addTo(session)).orElse(session);
+  private Recording labelledForGrading(Recording recording) {
+    var stamped = lessonStamp.get().map(stamp -> stamp.addTo(recording)).orElse(recording);
     return seedLabel.isEmpty() ? stamped : StudentSeed.label(stamped, seedLabel);
   }
 
@@ -162,23 +164,23 @@ public final class Sessions {
   private void save(Run run, SaveDialogs dialogs, Runnable then) {
     Consumer<Path> remember = activity::addRecentFile;
     dialogs.chooseFile(
-        "session" + SessionFile.EXTENSION,
+        "session" + RecordingFile.EXTENSION,
         file -> save(run, file, remember.andThen(_ -> then.run())));
   }
 
   private void save(Run run, Path file, Consumer<Path> then) {
-    var target = withExtension(file, SessionFile.EXTENSION);
-    var session = shown.of(run);
-    var end = session.journal().end();
-    var isWhole = session.journal().begin() == 0;
-    var labelled = run.title().isPresent() ? session : labelledForGrading(session);
+    var target = withExtension(file, RecordingFile.EXTENSION);
+    var recording = shown.of(run);
+    var end = recording.journal().end();
+    var isWhole = recording.journal().begin() == 0;
+    var labelled = run.title().isPresent() ? recording : labelledForGrading(recording);
     write(
         target,
         progress -> {
-          var count = SessionFile.write(target, labelled, progress);
+          var count = RecordingFile.write(target, labelled, progress);
           return () -> {
-            savedFile.set(target, session.journal(), end);
-            run.markSaved(session.bookmarks());
+            savedFile.set(target, recording.journal(), end);
+            run.markSaved(recording.bookmarks());
             confirmation.dismiss(); // it may be about these bookmarks
             var key = isWhole ? "session.saved" : "session.saved.last";
             saved(TEXTS.get(key, count, name(target)), target);
@@ -197,11 +199,11 @@ public final class Sessions {
   /// Converts the actions in the displayed journal to a lesson, and test-runs it.
   public void saveAsLesson(Path file) {
     var target = withExtension(file, LessonFile.EXTENSION);
-    var session = current();
+    var recording = current();
     write(
         TEXTS.get("session.lesson", name(target)),
         progress -> {
-          var problems = LessonRecorder.record(session, target);
+          var problems = LessonRecorder.record(recording, target);
           return () -> {
             saved(TEXTS.get("session.lesson.saved", name(target)), target);
             if (!problems.isEmpty()) {
@@ -220,9 +222,9 @@ public final class Sessions {
   }
 
   /// Reads a recording or trace on a background thread, and returns the action that shows it.
-  public Runnable load(Path file, DoubleConsumer progress) throws IOException, SessionException {
-    var session = SessionLoader.read(file, progress);
-    return () -> show(session, file);
+  public Runnable load(Path file, DoubleConsumer progress) throws IOException, RecordingException {
+    var recording = RecordingLoader.read(file, progress);
+    return () -> show(recording, file);
   }
 
   /// Reads a file in the background. A failure becomes a notice.
@@ -247,10 +249,10 @@ public final class Sessions {
     return activity;
   }
 
-  public void show(Session session, Path file) {
-    show(session, name(file));
+  public void show(Recording recording, Path file) {
+    show(recording, name(file));
     activity.addRecentFile(file);
-    savedFile.set(file, session.journal(), session.journal().end());
+    savedFile.set(file, recording.journal(), recording.journal().end());
   }
 
   /// Returns the file to which the displayed journal was saved, if that file includes `position`.
@@ -258,12 +260,12 @@ public final class Sessions {
     return savedFile.find(timeline.journal(), position);
   }
 
-  public void show(Session session, String name) {
-    Supplier<String> title = () -> ShownSession.title(name, session.savedMillis());
-    modes.view(Run.of(session, title));
+  public void show(Recording recording, String name) {
+    Supplier<String> title = () -> ShownRecording.title(name, recording.savedMillis());
+    modes.view(Run.of(recording, title));
     controller.submit(shown::ensureTimelineVisible);
-    if (!session.warnings().isEmpty()) {
-      notices.add(Notice.info(session.warnings(), ""));
+    if (!recording.warnings().isEmpty()) {
+      notices.add(Notice.info(recording.warnings(), ""));
     }
   }
 
@@ -293,7 +295,7 @@ public final class Sessions {
   public interface RecordingTask {
     /// Creates the recording on a background thread. `progress` takes the completed fraction (0 to
     /// 1) and throws if the task has been cancelled.
-    Journal make(DoubleConsumer progress) throws IOException, SessionException;
+    Journal make(DoubleConsumer progress) throws IOException, RecordingException;
   }
 
   /// Creates a recording in the background and passes it to `done` on the application thread.
@@ -310,7 +312,7 @@ public final class Sessions {
   /// Opens a recording at its end, keeping the current layout.
   public void showEnd(Supplier<String> title, Journal journal, List<Bookmark> marks) {
     var layout = shown.layout();
-    var run = Run.of(new Session(journal, marks, layout, System.currentTimeMillis()), title);
+    var run = Run.of(new Recording(journal, marks, layout, System.currentTimeMillis()), title);
     timeline.show(new Run.Place(run, Script.END));
   }
 
@@ -396,7 +398,7 @@ public final class Sessions {
   }
 
   private void saved(String message, Path file) {
-    var isHalf = twin.snapshot().isPresent();
+    var isHalf = comparison.snapshot().isPresent();
     captions.offer(
         isHalf ? TEXTS.get("session.left", message) : message, new Caption.ShowFile(file));
   }

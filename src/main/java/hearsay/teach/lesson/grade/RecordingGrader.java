@@ -23,15 +23,15 @@ import java.util.Set;
 /// The grader that replays a student's recording and checks the lesson's goals. Extra actions are
 /// not penalised. A claim of the lesson passes if it holds at any time after the last page is
 /// complete.
-final class SessionReplay {
-  private static final Texts TEXTS = Texts.of(SessionReplay.class);
+final class RecordingGrader {
+  private static final Texts TEXTS = Texts.of(RecordingGrader.class);
 
   private final Lesson lesson;
   private final RecordedCluster cluster;
   private final LessonPlayer player;
   private final Set<String> held = new HashSet<>();
 
-  private SessionReplay(Lesson lesson, Journal journal) {
+  private RecordingGrader(Lesson lesson, Journal journal) {
     this.lesson = lesson;
     this.cluster = new RecordedCluster(journal);
     this.player = new LessonPlayer(lesson, cluster, 0);
@@ -47,7 +47,7 @@ final class SessionReplay {
         lesson.pages().stream()
             .flatMap(Page::commands)
             .anyMatch(Command.StartOver.class::isInstance);
-    return new SessionReplay(lesson, journal)
+    return new RecordingGrader(lesson, journal)
         .mark().stream()
             .map(each ->
                 restarts && !each.isMet()

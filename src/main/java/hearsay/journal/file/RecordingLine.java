@@ -3,7 +3,7 @@ package hearsay.journal.file;
 import hearsay.journal.snapshot.ClusterSnapshot;
 
 /// The line types of a recording, each identified by the name of its first field.
-final class SessionLine {
+final class RecordingLine {
 
   static final String STATE = "state";
 
@@ -11,7 +11,7 @@ final class SessionLine {
   static final String ENTRY = "position";
   static final String END = "end";
 
-  private SessionLine() {}
+  private RecordingLine() {}
 
   /// The header fields that every format version has.
   record Kind(String hearsay, int version) {}

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /// A group of conformance cases. The topics are declared in the recommended order for implementing
 /// and grading a node.
-public enum Topic {
+public enum CaseTopic {
   /// Frame boundaries and sender addresses.
   FRAMING,
   /// Several frames in one write.

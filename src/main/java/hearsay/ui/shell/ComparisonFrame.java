@@ -6,8 +6,8 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.GraphView;
+import hearsay.ui.model.ComparisonViewModel;
 import hearsay.ui.model.LabViewModel;
-import hearsay.ui.model.Twin;
 import hearsay.ui.model.race.RaceResult;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
@@ -34,15 +34,15 @@ import org.jspecify.annotations.Nullable;
 /// across the whole width, between the stages and the message bars, and so do a story's words and
 /// choices, and the result of a race. While presenting, the bars stand above the stages. A
 /// student's [WatchControls] stand to their right. JavaFX thread only.
-final class TwinFrame extends Region {
-  private static final Texts TEXTS = Texts.of(TwinFrame.class);
+final class ComparisonFrame extends Region {
+  private static final Texts TEXTS = Texts.of(ComparisonFrame.class);
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
 
   /// The most of the width that the [WatchControls] take.
   private static final double CONTROLS_SHARE = 0.35;
 
-  private final Twin twin;
+  private final ComparisonViewModel comparison;
   private final ClusterMenus menus;
   private final FileMenu files;
 
@@ -53,27 +53,29 @@ final class TwinFrame extends Region {
   private final ChoiceBar choices;
   private final Region statusBar;
   private final BooleanExpression isLineBorrowed;
-  private final TwinHeading mainHeading;
+  private final ComparisonHeading mainHeading;
   private final VBox mainColumn;
   private final Region mainVerdict;
-  private @Nullable TwinHeading twinHeading;
-  private @Nullable VBox twinColumn;
-  private @Nullable Region twinVerdict;
+  private @Nullable ComparisonHeading otherHeading;
+  private @Nullable VBox otherColumn;
+  private @Nullable Region otherVerdict;
   private Subscription sharedLabels = Subscription.EMPTY;
 
   /// Created when a student first watches a topic's scenes.
   private @Nullable WatchControls controls;
 
-  TwinFrame(
+  ComparisonFrame(
       BorderPane view, Region strip, LabViewModel viewModel, FileMenu files, ClusterMenus menus) {
-    this.twin = viewModel.twin();
+    this.comparison = viewModel.comparison();
     this.menus = menus;
     this.files = files;
     this.strip = strip;
     first = viewModel;
     mainVerdict = (Region) view.getBottom();
-    mainHeading = new TwinHeading("twinHere", viewModel, twin::mainTitle, RaceResult::left);
-    Visibility.bind(mainHeading, twin.shownProperty().isNotNull().and(twin.visibleProperty()));
+    mainHeading =
+        new ComparisonHeading("twinHere", viewModel, comparison::mainTitle, RaceResult::left);
+    Visibility.bind(
+        mainHeading, comparison.shownProperty().isNotNull().and(comparison.visibleProperty()));
     viewModel.verdict().comparedProperty().bind(mainHeading.visibleProperty());
     view.setBottom(null);
     mainColumn = new VBox(mainHeading, view, mainVerdict);
@@ -88,7 +90,8 @@ final class TwinFrame extends Region {
             .lineBorrowedProperty()
             .or(
                 BooleanExpression.booleanExpression(
-                    twin.shownProperty()
+                    comparison
+                        .shownProperty()
                         .flatMap(it -> it.verdict().lineBorrowedProperty())
                         .orElse(false)));
     isLineBorrowed.subscribe((_, _) -> requestLayout());
@@ -96,7 +99,7 @@ final class TwinFrame extends Region {
     viewModel.pulses().add(mainHeading::isVisible, _ -> refreshHeadings());
     getChildren().addAll(mainColumn, strip, words, choices);
     setMinSize(0, 0);
-    twin.shownProperty().subscribe(this::show);
+    comparison.shownProperty().subscribe(this::show);
     viewModel.appearance().presenting().subscribe(_ -> orderBars());
     var watching = viewModel.study().scenes().watchingProperty();
     watching.map(Optional::isPresent).subscribe(this::showControls);
@@ -117,7 +120,8 @@ final class TwinFrame extends Region {
   }
 
   private void orderBars() {
-    for (var bar : Stream.concat(Stream.of(mainVerdict), Stream.ofNullable(twinVerdict)).toList()) {
+    for (var bar :
+        Stream.concat(Stream.of(mainVerdict), Stream.ofNullable(otherVerdict)).toList()) {
       // The answer to "Why?" opens between the bar and the stage.
       Stream.of(bar, bar.lookup(".status-bar"))
           .forEach(first.appearance().presenting().get() ? Node::toBack : Node::toFront);
@@ -128,7 +132,7 @@ final class TwinFrame extends Region {
   /// Gives the stages of both compared clusters the same size, so that they are drawn alike.
   @Override
   protected void layoutChildren() {
-    var right = twin.visibleProperty().get() ? twinColumn : null;
+    var right = comparison.visibleProperty().get() ? otherColumn : null;
     var line = right == null ? 0 : right.snappedLeftInset();
     var width = right == null ? getWidth() : Math.floor((getWidth() - line) / 2);
     var isShared = right != null && isBarShared();
@@ -136,7 +140,7 @@ final class TwinFrame extends Region {
     var bars =
         Stream.concat(
                 Stream.of(mainVerdict),
-                Stream.ofNullable(right == null || isShared ? null : twinVerdict))
+                Stream.ofNullable(right == null || isShared ? null : otherVerdict))
             .toList();
     var beside =
         controls == null || !controls.isVisible()
@@ -172,26 +176,26 @@ final class TwinFrame extends Region {
 
   /// The result of a race concerns both clusters, so the main one's bar spans the whole width.
   private boolean isBarShared() {
-    return twinVerdict != null && !twinVerdict.isVisible();
+    return otherVerdict != null && !otherVerdict.isVisible();
   }
 
   private void showResult() {
-    var other = twin.shownProperty().get();
-    if (twinVerdict != null && other != null) {
+    var other = comparison.shownProperty().get();
+    if (otherVerdict != null && other != null) {
       // Progress appears in both bars, but feedback on the other side only in its own.
       var hasFeedback =
           other.verdict().lineBorrowedProperty().get()
               && first.gate().progressProperty().get().isEmpty();
-      Visibility.set(twinVerdict, first.races().resultProperty().get().isEmpty() || hasFeedback);
+      Visibility.set(otherVerdict, first.races().resultProperty().get().isEmpty() || hasFeedback);
       requestLayout();
     }
     refreshHeadings();
   }
 
   private void refreshHeadings() {
-    if (twinHeading != null) {
+    if (otherHeading != null) {
       mainHeading.refresh();
-      twinHeading.refresh();
+      otherHeading.refresh();
     }
   }
 
@@ -204,10 +208,10 @@ final class TwinFrame extends Region {
   }
 
   private void show(@Nullable LabViewModel model) {
-    getChildren().remove(twinColumn);
-    twinHeading = null;
-    twinColumn = null;
-    twinVerdict = null;
+    getChildren().remove(otherColumn);
+    otherHeading = null;
+    otherColumn = null;
+    otherVerdict = null;
     sharedLabels.unsubscribe();
     sharedLabels = Subscription.EMPTY;
     if (model != null) {
@@ -215,8 +219,8 @@ final class TwinFrame extends Region {
       var labels = model.panes().diagramLabelsProperty();
       labels.bindBidirectional(first.panes().diagramLabelsProperty());
       sharedLabels = () -> labels.unbindBidirectional(first.panes().diagramLabelsProperty());
-      twinColumn = side(model);
-      getChildren().add(1, twinColumn);
+      otherColumn = side(model);
+      getChildren().add(1, otherColumn);
       orderBars();
       model.verdict().lineBorrowedProperty().subscribe((_, _) -> showResult());
       refreshHeadings();
@@ -231,19 +235,20 @@ final class TwinFrame extends Region {
     side.getStyleClass().add("middle");
     side.setMinSize(0, 0);
     side.setTop(new EngineBanner(model.engine(), menus));
-    twinVerdict =
+    otherVerdict =
         (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model, files));
-    var end = FormControls.button(() -> "×", "endComparison", first.choice()::askToEndTwin);
+    var end = FormControls.button(() -> "×", "endComparison", first.choice()::askToEndComparison);
     Tooltips.install(end, () -> TEXTS.get("beside.end"));
     LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));
     end.setMinWidth(USE_PREF_SIZE);
-    twinHeading = new TwinHeading("twinThere", first, twin::otherTitle, RaceResult::right, end);
-    var column = new VBox(twinHeading, side, twinVerdict);
+    otherHeading =
+        new ComparisonHeading("twinThere", first, comparison::otherTitle, RaceResult::right, end);
+    var column = new VBox(otherHeading, side, otherVerdict);
     column.setId("twin");
     markWhenWrong(column, model);
     column.getStyleClass().add("twin");
     VBox.setVgrow(side, Priority.ALWAYS);
-    Visibility.bind(column, twin.visibleProperty());
+    Visibility.bind(column, comparison.visibleProperty());
     return column;
   }
 }

@@ -9,33 +9,35 @@ import java.util.function.DoubleConsumer;
 import java.util.zip.GZIPOutputStream;
 import tools.jackson.databind.ObjectWriter;
 
-/// A single-use writer for the format described in [SessionFile].
-final class SessionWriter {
+/// A single-use writer for the format described in [RecordingFile].
+final class RecordingWriter {
   private static final int CHUNK = 1_024;
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final StateTable states = new StateTable();
   private final ObjectWriter json =
-      SessionJson.MAPPER.writer().withAttribute(StateTable.class, states);
+      RecordingJson.MAPPER.writer().withAttribute(StateTable.class, states);
   private final OutputStream out;
 
-  private SessionWriter(OutputStream out) {
+  private RecordingWriter(OutputStream out) {
     this.out = out;
   }
 
-  /// Writes the session. `journal` must be a read-only copy of the session's journal.
-  static void write(OutputStream file, Session session, Journal journal, DoubleConsumer progress)
+  /// Writes the recording. `journal` must be a read-only copy of the recording's journal.
+  static void write(
+      OutputStream file, Recording recording, Journal journal, DoubleConsumer progress)
       throws IOException {
     var packed = new GZIPOutputStream(file, BUFFER_BYTES);
-    new SessionWriter(packed).write(session, journal, progress);
+    new RecordingWriter(packed).write(recording, journal, progress);
     packed.finish();
   }
 
-  private void write(Session session, Journal journal, DoubleConsumer progress) throws IOException {
-    var header = SessionHeader.of(session, journal);
+  private void write(Recording recording, Journal journal, DoubleConsumer progress)
+      throws IOException {
+    var header = RecordingHeader.of(recording, journal);
     line(header);
     if (header.begin() > 0) {
-      line(new SessionLine.Base(BroadcastTreeLimit.apply(journal.base())));
+      line(new RecordingLine.Base(BroadcastTreeLimit.apply(journal.base())));
     }
     for (long next = header.begin(); next < journal.end(); next += CHUNK) {
       progress.accept((double) (next - header.begin()) / header.entries());
@@ -46,7 +48,7 @@ final class SessionWriter {
         line(entry);
       }
     }
-    line(new SessionLine.End(header.entries()));
+    line(new RecordingLine.End(header.entries()));
     progress.accept(1);
   }
 
@@ -59,7 +61,7 @@ final class SessionWriter {
   }
 
   private void put(String line) throws IOException {
-    if (line.length() > SessionReader.MAX_LINE_CHARS) {
+    if (line.length() > RecordingReader.MAX_LINE_CHARS) {
       throw new IOException("the cluster is too large to save as a recording");
     }
     out.write(line.getBytes(StandardCharsets.US_ASCII));

@@ -21,8 +21,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.ObjectReader;
 
 /// A validating, single-use parser for an untrusted recording.
-public final class SessionReader {
-  private static final Texts TEXTS = Texts.of(SessionReader.class);
+public final class RecordingReader {
+  private static final Texts TEXTS = Texts.of(RecordingReader.class);
 
   /// The maximum line length, enough for the snapshot or full-mesh topology of 1,000 nodes.
   static final int MAX_LINE_CHARS = 64 << 20;
@@ -36,12 +36,12 @@ public final class SessionReader {
   private ObjectReader json;
   private final InputStream text;
   private final List<JournalEntry> entries = new ArrayList<>();
-  private @Nullable SessionHeader header;
+  private @Nullable RecordingHeader header;
   private @Nullable ClusterSnapshot base;
   private @Nullable ReplayCheck replay;
   private boolean isComplete;
 
-  public SessionReader(InputStream text) {
+  public RecordingReader(InputStream text) {
     this(text, maxBytes());
   }
 
@@ -51,17 +51,17 @@ public final class SessionReader {
 
   private long lineNumber = 1;
 
-  SessionReader(InputStream text, long maxMemoryBytes) {
+  RecordingReader(InputStream text, long maxMemoryBytes) {
     budget = new MemoryBudget(maxMemoryBytes);
     json =
-        SessionJson.MAPPER
+        RecordingJson.MAPPER
             .reader()
             .withAttribute(StateTable.class, states)
             .withAttribute(MemoryBudget.class, budget);
     this.text = text;
   }
 
-  public Session read() throws IOException, SessionException {
+  public Recording read() throws IOException, RecordingException {
     try {
       var lines = new TextLines(text, MAX_LINE_CHARS);
       for (var line = lines.next(); line != null; line = lines.next()) {
@@ -82,14 +82,14 @@ public final class SessionReader {
     } catch (RuntimeException e) {
       throw error(String.valueOf(MalformedValueException.of(e).getMessage()));
     }
-    return session();
+    return recording();
   }
 
-  private SessionException error(String problem) {
-    return SessionException.atLine(lineNumber, problem);
+  private RecordingException error(String problem) {
+    return RecordingException.atLine(lineNumber, problem);
   }
 
-  private void parseLine(String line) throws SessionException {
+  private void parseLine(String line) throws RecordingException {
     if (header == null) {
       header = header(line);
       return;
@@ -103,10 +103,10 @@ public final class SessionReader {
     budget.charge(line);
     var kind = firstFieldName(line);
     switch (kind) {
-      case SessionLine.STATE -> state(line);
-      case SessionLine.BASE -> base(read(line, SessionLine.Base.class).base(), header);
-      case SessionLine.ENTRY -> entry(read(line, JournalEntry.class), header);
-      case SessionLine.END -> end(read(line, SessionLine.End.class).end(), header);
+      case RecordingLine.STATE -> state(line);
+      case RecordingLine.BASE -> base(read(line, RecordingLine.Base.class).base(), header);
+      case RecordingLine.ENTRY -> entry(read(line, JournalEntry.class), header);
+      case RecordingLine.END -> end(read(line, RecordingLine.End.class).end(), header);
       default -> throw error(TEXTS.get("line.unknown", MalformedValueException.excerpt(kind)));
     }
   }
@@ -126,41 +126,41 @@ public final class SessionReader {
   }
 
   private static String firstFieldName(String line) {
-    try (var in = SessionJson.MAPPER.createParser(line)) {
+    try (var in = RecordingJson.MAPPER.createParser(line)) {
       var name = in.nextToken() == JsonToken.START_OBJECT ? in.nextName() : null;
       return name == null ? "" : name;
     }
   }
 
-  private SessionHeader header(String line) throws SessionException {
+  private RecordingHeader header(String line) throws RecordingException {
     var declared = readKind(line);
-    if (!SessionHeader.KIND.equals(declared.hearsay())) {
+    if (!RecordingHeader.KIND.equals(declared.hearsay())) {
       throw error(TEXTS.get("no_session"));
     }
-    if (declared.version() > SessionHeader.VERSION) {
+    if (declared.version() > RecordingHeader.VERSION) {
       throw error(
           TEXTS.get(
               "newer",
               Integer.toString(declared.version()),
-              Integer.toString(SessionHeader.VERSION)));
+              Integer.toString(RecordingHeader.VERSION)));
     }
     if (declared.version() < LegacyDetails.KEYED_VERSION) {
       json = json.withAttribute(LegacyDetails.Cache.class, new LegacyDetails.Cache());
     }
-    return read(line, SessionHeader.class);
+    return read(line, RecordingHeader.class);
   }
 
-  private SessionLine.Kind readKind(String line) throws SessionException {
+  private RecordingLine.Kind readKind(String line) throws RecordingException {
     try {
       return json.without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .forType(SessionLine.Kind.class)
+          .forType(RecordingLine.Kind.class)
           .readValue(line);
     } catch (RuntimeException e) {
       throw error(TEXTS.get("no_session"));
     }
   }
 
-  private void base(ClusterSnapshot snapshot, SessionHeader declared) throws SessionException {
+  private void base(ClusterSnapshot snapshot, RecordingHeader declared) throws RecordingException {
     if (replay != null) {
       throw error(TEXTS.get("base.late"));
     }
@@ -173,7 +173,7 @@ public final class SessionReader {
     replay = new ReplayCheck(snapshot, lineNumber);
   }
 
-  private void entry(JournalEntry entry, SessionHeader declared) throws SessionException {
+  private void entry(JournalEntry entry, RecordingHeader declared) throws RecordingException {
     var check = replayCheck(declared);
     long expected = declared.begin() + entries.size();
     if (entry.position() != expected) {
@@ -190,7 +190,7 @@ public final class SessionReader {
     check.accept(entry, lineNumber);
   }
 
-  private ReplayCheck replayCheck(SessionHeader declared) throws SessionException {
+  private ReplayCheck replayCheck(RecordingHeader declared) throws RecordingException {
     if (replay == null) {
       if (declared.begin() > 0) {
         throw error(TEXTS.get("base.missing"));
@@ -201,7 +201,7 @@ public final class SessionReader {
     return replay;
   }
 
-  private void end(int count, SessionHeader declared) throws SessionException {
+  private void end(int count, RecordingHeader declared) throws RecordingException {
     if (count != entries.size() || count != declared.entries()) {
       throw error(
           TEXTS.get(
@@ -215,7 +215,7 @@ public final class SessionReader {
     isComplete = true;
   }
 
-  private Session session() throws SessionException {
+  private Recording recording() throws RecordingException {
     var declared = header;
     var before = base;
     if (declared == null) {
@@ -229,7 +229,7 @@ public final class SessionReader {
           Journal.recorded(
               before, entries, Objects.requireNonNullElse(declared.originMillis(), Long.MAX_VALUE));
       var lines = declared.lines() == null ? RowOrder.DEFAULT : declared.lines();
-      return new Session(
+      return new Recording(
           journal, declared.bookmarks(), declared.layout(), lines, declared.savedMillis());
     } catch (IllegalArgumentException e) {
       throw error(String.valueOf(e.getMessage()));

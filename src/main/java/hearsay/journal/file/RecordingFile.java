@@ -20,8 +20,8 @@ import java.util.zip.ZipException;
 /// an entry count. The base snapshot is present if the journal has evicted old entries. Each
 /// PN-counter state is defined on its own line before its first use. Uncompressed recordings are
 /// also accepted.
-public final class SessionFile {
-  private static final Texts TEXTS = Texts.of(SessionFile.class);
+public final class RecordingFile {
+  private static final Texts TEXTS = Texts.of(RecordingFile.class);
 
   public static final String EXTENSION = ".hearsay";
 
@@ -29,41 +29,42 @@ public final class SessionFile {
 
   /// A parser for a file's decompressed content. Its input stream supports [InputStream#mark].
   public interface Parser {
-    Session parse(InputStream text) throws IOException, SessionException;
+    Recording parse(InputStream text) throws IOException, RecordingException;
   }
 
-  private SessionFile() {}
+  private RecordingFile() {}
 
   /// Atomically writes a recording and returns the number of entries written. Other threads may
   /// append to the journal during the call. Progress is reported from 0 to 1.
-  public static long write(Path file, Session session, DoubleConsumer progress) throws IOException {
-    var journal = JournalCopy.of(session.journal());
-    AtomicFile.write(file, out -> SessionWriter.write(out, session, journal, progress));
+  public static long write(Path file, Recording recording, DoubleConsumer progress)
+      throws IOException {
+    var journal = JournalCopy.of(recording.journal());
+    AtomicFile.write(file, out -> RecordingWriter.write(out, recording, journal, progress));
     return journal.end() - journal.begin();
   }
 
   /// Reads a recording and validates it by replay. Progress is reported from 0 to 1.
   ///
-  /// @throws SessionException if the file is not a valid recording
-  public static Session read(Path file, DoubleConsumer progress)
-      throws IOException, SessionException {
-    return read(file, progress, text -> new SessionReader(text).read());
+  /// @throws RecordingException if the file is not a valid recording
+  public static Recording read(Path file, DoubleConsumer progress)
+      throws IOException, RecordingException {
+    return read(file, progress, text -> new RecordingReader(text).read());
   }
 
-  public static Session read(Path file, DoubleConsumer progress, Parser parser)
-      throws IOException, SessionException {
+  public static Recording read(Path file, DoubleConsumer progress, Parser parser)
+      throws IOException, RecordingException {
     try (var raw = Files.newInputStream(file)) {
       var counted = new ProgressStream(raw, Math.max(1, Files.size(file)), progress);
-      var session = parser.parse(new BufferedInputStream(decompressed(counted), BUFFER_BYTES));
+      var recording = parser.parse(new BufferedInputStream(decompressed(counted), BUFFER_BYTES));
       progress.accept(1);
-      return session;
+      return recording;
     } catch (IOException e) {
       throw new IOException(TEXTS.get("unreadable", file.toString(), AtomicFile.reason(e)), e);
     }
   }
 
   /// Returns a buffered stream of the content, which is unzipped if necessary.
-  public static InputStream decompressed(InputStream file) throws IOException, SessionException {
+  public static InputStream decompressed(InputStream file) throws IOException, RecordingException {
     var bytes = new BufferedInputStream(file, BUFFER_BYTES);
     bytes.mark(2);
     int magic = bytes.read() | bytes.read() << Byte.SIZE;
@@ -71,7 +72,7 @@ public final class SessionFile {
     try {
       return magic == GZIPInputStream.GZIP_MAGIC ? new GZIPInputStream(bytes, BUFFER_BYTES) : bytes;
     } catch (ZipException | EOFException e) {
-      throw SessionException.atLine(1, TEXTS.get("damaged"));
+      throw RecordingException.atLine(1, TEXTS.get("damaged"));
     }
   }
 

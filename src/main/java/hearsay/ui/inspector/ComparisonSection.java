@@ -25,11 +25,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The section that compares two clusters node by node, showing states and missing updates.
-final class TwinSection {
-  private static final Texts TEXTS = Texts.of(TwinSection.class);
-  private static final Texts CART = Texts.of(TwinSection.class, "cart");
+final class ComparisonSection {
+  private static final Texts TEXTS = Texts.of(ComparisonSection.class);
+  private static final Texts CART = Texts.of(ComparisonSection.class, "cart");
 
-  private TwinSection() {}
+  private ComparisonSection() {}
 
   static Section of(
       ClusterSnapshot here, ClusterSnapshot there, String hereName, String thereName) {
@@ -60,7 +60,7 @@ final class TwinSection {
     }
     return Section.of(
         TEXTS.get("beside"),
-        here.rule().type().isCounter() ? SectionColumn.TWIN : SectionColumn.TWIN_CARTS,
+        here.rule().type().isCounter() ? SectionColumn.COMPARISON : SectionColumn.COMPARED_CARTS,
         rows);
   }
 

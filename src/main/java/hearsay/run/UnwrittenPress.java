@@ -5,12 +5,12 @@ import java.util.List;
 
 /// A press of *Next* that a story has not written. It stays at the place shown, and tells the class
 /// something in place of the words. *Back* takes it away.
-public sealed interface Interlude {
+public sealed interface UnwrittenPress {
   /// The story is back where the user began to improvise.
   ///
   /// @param count how many steps are undone; 0 if the user had left the scene for another cluster
   /// @param steps those of them that the journal still had
-  record Return(int count, List<Step> steps, boolean endsComparison) implements Interlude {
+  record Return(int count, List<Step> steps, boolean endsComparison) implements UnwrittenPress {
     public Return {
       steps = List.copyOf(steps);
     }
@@ -24,7 +24,7 @@ public sealed interface Interlude {
   }
 
   /// Nothing follows.
-  enum End implements Interlude {
+  enum End implements UnwrittenPress {
     OF_STORY,
     /// Of a scene that is given alone. A further *Next* goes on with the lecture.
     OF_SCENE

@@ -21,7 +21,7 @@ import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.setup.Comparison;
-import hearsay.ui.model.setup.TwinVariant;
+import hearsay.ui.model.setup.ComparisonVariant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
 /// The comparison view, which shows either a recording or a comparison cluster. That cluster
 /// differs from the main cluster in one setting, and every command goes to both clusters. It has
 /// its own [LabViewModel], so the usual views can display it. Application thread only.
-public final class Twin implements Comparison {
-  private static final TwinVariant.OtherEngine BUILT_IN =
-      new TwinVariant.OtherEngine(Capabilities.BUILT_IN.name(), Cluster::start);
+public final class ComparisonViewModel implements Comparison {
+  private static final ComparisonVariant.OtherEngine BUILT_IN =
+      new ComparisonVariant.OtherEngine(Capabilities.BUILT_IN.name(), Cluster::start);
 
   private final RunController run;
   private final Confirmation confirmation;
@@ -63,7 +63,7 @@ public final class Twin implements Comparison {
   /// Whether the compared recording was opened while the main view showed history.
   private boolean isBesidePast;
 
-  private List<TwinVariant.OtherEngine> engines = List.of();
+  private List<ComparisonVariant.OtherEngine> engines = List.of();
 
   private Supplier<String> mainTitle = () -> "";
   private Supplier<String> otherTitle = () -> "";
@@ -74,7 +74,7 @@ public final class Twin implements Comparison {
   /// Ends the sharing of view settings with the shown view model.
   private Subscription shared = Subscription.EMPTY;
 
-  Twin(
+  ComparisonViewModel(
       RunController run,
       Timeline timeline,
       ShownPresentation presentation,
@@ -125,22 +125,22 @@ public final class Twin implements Comparison {
   }
 
   /// The variants that the running cluster can be compared with.
-  public List<TwinVariant> variants() {
+  public List<ComparisonVariant> variants() {
     if (!run.abilities().supported().contains(Capability.RULES)) {
-      return List.of(TwinVariant.of(BUILT_IN));
+      return List.of(ComparisonVariant.of(BUILT_IN));
     }
     var settings = run.setup();
-    var offers = TwinVariant.offers(settings, run.basis().nodes().size());
+    var offers = ComparisonVariant.offers(settings, run.basis().nodes().size());
     return Rule.COUNTERS.contains(settings.rule()) && !settings.gossipMode().hasRounds()
-        ? Stream.concat(offers.stream(), engines.stream().map(TwinVariant::of)).toList()
+        ? Stream.concat(offers.stream(), engines.stream().map(ComparisonVariant::of)).toList()
         : offers;
   }
 
-  public void setOtherEngines(List<TwinVariant.OtherEngine> others) {
+  public void setOtherEngines(List<ComparisonVariant.OtherEngine> others) {
     engines = List.copyOf(others);
   }
 
-  public String label(TwinVariant offer) {
+  public String label(ComparisonVariant offer) {
     return offer.text(run.setup());
   }
 
@@ -157,7 +157,7 @@ public final class Twin implements Comparison {
   /// Shows the comparison cluster that has started with a new main cluster, if there is one.
   void clusterChanged(History history, OperationCommands operations, boolean isFresh) {
     detach();
-    if (run.comparison().orElse(null) instanceof TwinVariant variant) {
+    if (run.comparison().orElse(null) instanceof ComparisonVariant variant) {
       var own = run.engines().getFirst();
       var beside = run.engines().getLast();
       var model = LabViewModel.ofOtherSide(run, history, isFresh);
@@ -175,7 +175,7 @@ public final class Twin implements Comparison {
     end();
     detach();
     var model = LabViewModel.ofRecordingBeside(run.settings());
-    model.sessions().showEnd(name, recording, List.of());
+    model.recordings().showEnd(name, recording, List.of());
     show(model, mainHeading, name);
     isBesidePast = !timeline.isLive();
   }
@@ -183,7 +183,7 @@ public final class Twin implements Comparison {
   private void show(LabViewModel model, Supplier<String> mainHeading, Supplier<String> name) {
     model.gate().shareConfirmation(confirmation);
     model.presentation().set(presentation.get());
-    model.twin().differing.bind(differing);
+    model.comparison().differing.bind(differing);
     mainTitle = mainHeading;
     otherTitle = name;
     var looks = model.appearance();
@@ -202,9 +202,9 @@ public final class Twin implements Comparison {
     shown.set(model);
   }
 
-  private <T> void share(Property<T> twins, Property<T> main) {
-    twins.bindBidirectional(main);
-    shared = shared.and(() -> twins.unbindBidirectional(main));
+  private <T> void share(Property<T> other, Property<T> main) {
+    other.bindBidirectional(main);
+    shared = shared.and(() -> other.unbindBidirectional(main));
   }
 
   /// Clears the comparison view's selection, highlight and status explanation. Returns whether

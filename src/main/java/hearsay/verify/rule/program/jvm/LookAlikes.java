@@ -14,18 +14,18 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/// Finds twins: objects in collections that look alike but count as different, because their class
-/// lacks `equals` or `hashCode`.
+/// Finds look-alikes: objects in collections that look alike but count as different, because their
+/// class lacks `equals` or `hashCode`.
 @SuppressWarnings({"IdentityHashMapUsage", "ReferenceEquality"})
-final class Twins {
+final class LookAlikes {
   private record Member(Object object, String content, boolean isHashed) {}
 
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<Member> members = new ArrayList<>();
 
-  private Twins() {}
+  private LookAlikes() {}
 
-  /// Returns the name of a class that has twins in a state's hash sets or among its keys.
+  /// Returns the name of a class that has look-alikes in a state's hash sets or among its keys.
   static Optional<String> within(@Nullable Object state) throws ReflectiveOperationException {
     var first = new HashMap<String, Object>();
     return members(state).stream()
@@ -35,23 +35,23 @@ final class Twins {
         .findFirst();
   }
 
-  /// Maps the objects in `other` to their twins in `own`.
+  /// Maps the objects in `other` to their look-alikes in `own`.
   static Map<Object, Object> between(@Nullable Object own, @Nullable Object other)
       throws ReflectiveOperationException {
     var byContent = new HashMap<String, Object>();
     members(own).forEach(it -> byContent.putIfAbsent(it.content(), it.object()));
-    var twins = new IdentityHashMap<Object, Object>();
+    var lookAlikes = new IdentityHashMap<Object, Object>();
     for (var member : members(other)) {
-      var twin = byContent.get(member.content());
-      if (twin != null && twin != member.object()) {
-        twins.put(member.object(), twin);
+      var lookAlike = byContent.get(member.content());
+      if (lookAlike != null && lookAlike != member.object()) {
+        lookAlikes.put(member.object(), lookAlike);
       }
     }
-    return twins;
+    return lookAlikes;
   }
 
   private static List<Member> members(@Nullable Object state) throws ReflectiveOperationException {
-    var walk = new Twins();
+    var walk = new LookAlikes();
     walk.visit(state, false, false);
     return walk.members;
   }
@@ -70,7 +70,7 @@ final class Twins {
     }
     if (shape.kind() == Shape.Kind.MAP && part instanceof Map<?, ?> map) {
       visitAll(map.keySet(), true, !(map instanceof SortedMap));
-      visitAll(map.values(), isInCollection, false); // equal entries of two keys are no twins
+      visitAll(map.values(), isInCollection, false); // equal entries of two keys are no look-alikes
     } else if (shape.kind() == Shape.Kind.COLLECTION && part instanceof Collection<?> elements) {
       visitAll(elements, true, elements instanceof Set && !(elements instanceof SortedSet));
     } else if (part instanceof Object[] elements) {

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lines the row order of the space-time diagram, or null for the default order
 /// @param originMillis the epoch time at which the run started, or null if the run started with the
 ///   first entry
-record SessionHeader(
+record RecordingHeader(
     String hearsay,
     int version,
     String saved,
@@ -31,7 +31,7 @@ record SessionHeader(
     long begin,
     int entries,
     List<Bookmark> bookmarks,
-    Map<String, Session.Position> layout,
+    Map<String, Recording.Position> layout,
     @Nullable RowOrder lines,
     @Nullable Long originMillis) {
   static final String KIND = "session";
@@ -40,7 +40,7 @@ record SessionHeader(
   /// release says that the file is newer instead of calling it damaged.
   static final int VERSION = 17;
 
-  SessionHeader {
+  RecordingHeader {
     bookmarks = List.copyOf(bookmarks);
     layout = Collections.unmodifiableMap(new TreeMap<>(layout));
     if (begin < 0 || entries < 0 || (originMillis != null && originMillis < 0)) {
@@ -48,21 +48,21 @@ record SessionHeader(
     }
   }
 
-  static SessionHeader of(Session session, Journal journal) {
+  static RecordingHeader of(Recording recording, Journal journal) {
     var end = journal.latest();
-    return new SessionHeader(
+    return new RecordingHeader(
         KIND,
         VERSION,
-        Instant.ofEpochMilli(session.savedMillis()).toString(),
-        session.savedMillis(),
+        Instant.ofEpochMilli(recording.savedMillis()).toString(),
+        recording.savedMillis(),
         end.rule(),
         end.topology(),
         end.nodes().size(),
         journal.begin(),
         (int) (journal.end() - journal.begin()),
-        session.bookmarks(),
-        session.layout(),
-        session.rows().equals(RowOrder.DEFAULT) ? null : session.rows(),
+        recording.bookmarks(),
+        recording.layout(),
+        recording.rows().equals(RowOrder.DEFAULT) ? null : recording.rows(),
         journal.begin() > 0 ? journal.originMillis() : null);
   }
 }

@@ -1,10 +1,10 @@
 package hearsay.journal.importer;
 
 import hearsay.base.text.Texts;
-import hearsay.journal.file.Session;
-import hearsay.journal.file.SessionException;
-import hearsay.journal.file.SessionFile;
-import hearsay.journal.file.SessionReader;
+import hearsay.journal.file.Recording;
+import hearsay.journal.file.RecordingException;
+import hearsay.journal.file.RecordingFile;
+import hearsay.journal.file.RecordingReader;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -21,28 +21,28 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /// The entry point for opening a recording or a trace. The format is detected from the content.
-public final class SessionLoader {
-  private static final Texts TEXTS = Texts.of(SessionLoader.class);
+public final class RecordingLoader {
+  private static final Texts TEXTS = Texts.of(RecordingLoader.class);
 
   private static final int SIGNATURE_BYTES = 1 << 12;
   private static final Pattern RECORDING = Pattern.compile("\\x{feff}?\\s*\\{\\s*\"hearsay\"");
 
-  private SessionLoader() {}
+  private RecordingLoader() {}
 
   /// Reads a recording or a trace. The call blocks and can be interrupted.
   ///
   /// @param progress receives values from 0 to 1
-  /// @throws SessionException if the format is unknown or the content is invalid
+  /// @throws RecordingException if the format is unknown or the content is invalid
   /// @throws IOException if the file cannot be read
-  public static Session read(Path file, DoubleConsumer progress)
-      throws IOException, SessionException {
-    return SessionFile.read(file, progress, text -> parse(file, text));
+  public static Recording read(Path file, DoubleConsumer progress)
+      throws IOException, RecordingException {
+    return RecordingFile.read(file, progress, text -> parse(file, text));
   }
 
   /// Returns the start of a file's decompressed content, as far as formats are detected in it.
-  public static byte[] head(Path file) throws IOException, SessionException {
+  public static byte[] head(Path file) throws IOException, RecordingException {
     try (var raw = Files.newInputStream(file);
-        var text = new BufferedInputStream(SessionFile.decompressed(raw))) {
+        var text = new BufferedInputStream(RecordingFile.decompressed(raw))) {
       var signature = peek(text, SIGNATURE_BYTES);
       return isRecording(signature) ? signature : peek(text, TraceReader.HEAD_BYTES);
     }
@@ -58,26 +58,27 @@ public final class SessionLoader {
     return TraceReader.formatOfEvents(lines.stream().map(TraceReader::plain).toList()) != null;
   }
 
-  private static Session parse(Path file, InputStream text) throws IOException, SessionException {
+  private static Recording parse(Path file, InputStream text)
+      throws IOException, RecordingException {
     var format = traceFormat(file, text);
     return format == null
-        ? new SessionReader(text).read()
+        ? new RecordingReader(text).read()
         : TraceReader.read(
-            format, text, Files.getLastModifiedTime(file).toMillis(), SessionReader.maxBytes());
+            format, text, Files.getLastModifiedTime(file).toMillis(), RecordingReader.maxBytes());
   }
 
   /// Detects the trace format, or returns null if the file should be read as a recording.
   private static TraceReader.@Nullable Format traceFormat(Path file, InputStream text)
-      throws IOException, SessionException {
+      throws IOException, RecordingException {
     var start = new String(peek(text, SIGNATURE_BYTES), StandardCharsets.UTF_8);
     if (start.isEmpty() || RECORDING.matcher(start).lookingAt()) {
       return null;
     }
     var format = TraceReader.format(peek(text, TraceReader.HEAD_BYTES));
     if (format == null
-        && !file.toString().toLowerCase(Locale.ROOT).endsWith(SessionFile.EXTENSION)
+        && !file.toString().toLowerCase(Locale.ROOT).endsWith(RecordingFile.EXTENSION)
         && !start.contains("\"hearsay\"")) {
-      throw SessionException.atLine(1, TEXTS.get("trace.format", ShivizTrace.CLOCK_FIRST));
+      throw RecordingException.atLine(1, TEXTS.get("trace.format", ShivizTrace.CLOCK_FIRST));
     }
     return format;
   }

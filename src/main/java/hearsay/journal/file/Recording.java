@@ -12,7 +12,7 @@ import java.util.Map;
 /// @param layout the positions of manually placed nodes
 /// @param savedMillis the epoch time of saving, or [#NO_TIMESTAMP]
 /// @param warnings warnings from loading the file; may be empty
-public record Session(
+public record Recording(
     Journal journal,
     List<Bookmark> bookmarks,
     Map<String, Position> layout,
@@ -32,7 +32,7 @@ public record Session(
     }
   }
 
-  public Session(
+  public Recording(
       Journal journal,
       List<Bookmark> bookmarks,
       Map<String, Position> layout,
@@ -41,17 +41,17 @@ public record Session(
     this(journal, bookmarks, layout, rows, savedMillis, "");
   }
 
-  public Session(
+  public Recording(
       Journal journal, List<Bookmark> bookmarks, Map<String, Position> layout, long savedMillis) {
     this(journal, bookmarks, layout, RowOrder.DEFAULT, savedMillis);
   }
 
-  public Session {
+  public Recording {
     bookmarks = List.copyOf(bookmarks);
     layout = Map.copyOf(layout);
   }
 
-  public Session withLayout(Map<String, Position> places) {
-    return new Session(journal, bookmarks, places, rows, savedMillis, warnings);
+  public Recording withLayout(Map<String, Position> places) {
+    return new Recording(journal, bookmarks, places, rows, savedMillis, warnings);
   }
 }

@@ -13,8 +13,8 @@ import tools.jackson.databind.ValueSerializer;
 
 /// The JSON form of a [Detail]. Literal text is stored as a string. Any other detail is stored as
 /// an array of its translation key and arguments, such as `["version.old","3","4"]`.
-final class SessionDetails {
-  private SessionDetails() {}
+final class RecordingDetails {
+  private RecordingDetails() {}
 
   static final class Reader extends ValueDeserializer<Detail> {
     /// The approximate heap size of one `Detail` argument, which may take only 4 bytes in a file.

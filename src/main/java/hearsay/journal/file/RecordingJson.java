@@ -22,7 +22,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.type.LogicalType;
 
 /// The strict JSON mapper for recordings, which rejects unknown fields and does not coerce types.
-public final class SessionJson {
+public final class RecordingJson {
   /// The maximum JSON nesting depth, which no valid recording reaches.
   private static final int MAX_NESTING = 40;
 
@@ -43,7 +43,7 @@ public final class SessionJson {
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .enable(JsonWriteFeature.ESCAPE_NON_ASCII)
                   .build())
-          .addModule(new SessionTypes())
+          .addModule(new RecordingTypes())
           .addMixIn(JournalEvent.class, TypeTagged.class)
           .addMixIn(Message.class, TypeTagged.class)
           .addMixIn(Basis.class, TypeTagged.class)
@@ -71,7 +71,7 @@ public final class SessionJson {
           .enable(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
           .build();
 
-  private SessionJson() {}
+  private RecordingJson() {}
 
   /// A mix-in that tags each record of a sealed interface with the record's [StoredNames] name.
   @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")

@@ -1,2 +1,2 @@
 /// Saving, opening, exporting and restoring recordings.
-package hearsay.ui.model.session;
+package hearsay.ui.model.recording;

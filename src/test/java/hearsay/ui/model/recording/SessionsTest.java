@@ -1,4 +1,4 @@
-package hearsay.ui.model.session;
+package hearsay.ui.model.recording;
 
 import static hearsay.base.text.Wording.ANY;
 import static hearsay.base.text.Wording.LAB;
@@ -12,7 +12,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.Topology;
 import hearsay.journal.export.TextFormat;
-import hearsay.journal.file.SessionFile;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.PulsedLab;
@@ -79,7 +79,7 @@ class SessionsTest {
     lab.model().pace().togglePause();
     assertThat(lab.caption().text()).isEqualTo(LAB.text("gate.past"));
 
-    lab.model().sessions().close();
+    lab.model().recordings().close();
     lab.until(() -> lab.model().timeline().isLive());
     assertThat(lab.value("n3")).isEqualTo(2);
     assertThat(lab.model().positions().get("n2")).containsExactly(0.5, 0.5);
@@ -103,7 +103,7 @@ class SessionsTest {
     assertThat(lab.model().pace().textProperty().get()).isEqualTo(LAB.text("pace.real"));
     assertThat(lab.model().pace().positionProperty().get()).isZero();
     assertThat(lab.model().pace().hopNanos()).isEqualTo(PaceScale.LIVELY_NANOS);
-    lab.model().sessions().close();
+    lab.model().recordings().close();
     lab.until(() -> lab.model().setupProperty().get().equals(running));
     assertThat(lab.model().pace().textProperty().get()).isEqualTo(LAB.text("pace.hop", "0.15"));
     assertThat(lab.model().pace().positionProperty().get())
@@ -140,7 +140,7 @@ class SessionsTest {
 
   @Test
   void closingARecordingAsksFirstOnlyWhileItHasUnsavedBookmarks() {
-    var sessions = lab.model().sessions();
+    var sessions = lab.model().recordings();
     var timeline = lab.model().timeline();
     var confirmation = lab.model().gate().confirmation();
     timeline.bookmarkModel().put(1, "of the live run, which stays");
@@ -168,13 +168,13 @@ class SessionsTest {
   void discardClosesARecordingAndDropsItsUnsavedBookmarks() {
     open(save());
     lab.model().timeline().bookmarkModel().put(9, "nine");
-    lab.model().sessions().close();
+    lab.model().recordings().close();
 
     lab.model().gate().confirmation().chooseAlternative();
     lab.pulse();
 
     assertThat(lab.model().timeline().isLive()).isTrue();
-    assertThat(lab.model().sessions().unsavedBookmarks()).isEmpty();
+    assertThat(lab.model().recordings().unsavedBookmarks()).isEmpty();
     assertThat(lab.model().notices().shown()).isEmpty();
   }
 
@@ -183,7 +183,7 @@ class SessionsTest {
     lab.model().timeline().bookmarkModel().put(9, "nine");
     var notices = lab.model().notices().shown();
     for (int run = 0; run < 10 && notices.isEmpty(); run++) {
-      assertThat(lab.model().sessions().unsavedBookmarks()).isNotEmpty();
+      assertThat(lab.model().recordings().unsavedBookmarks()).isNotEmpty();
       startOver();
       lab.model().links().isolate("n1");
       lab.pulse();
@@ -194,7 +194,7 @@ class SessionsTest {
     lab.pulse();
 
     assertThat(lab.model().timeline().bookmarks()).containsExactly(new Bookmark(9, "nine"));
-    assertThat(lab.model().sessions().unsavedBookmarks()).isNotEmpty();
+    assertThat(lab.model().recordings().unsavedBookmarks()).isNotEmpty();
   }
 
   @Test
@@ -259,7 +259,7 @@ class SessionsTest {
     assertThat(lab.model().run().mayQuit(() -> {})).as("while it is written").isFalse();
     names.finishEdit("one");
 
-    lab.model().sessions().save(directory.resolve("noted"), file -> {});
+    lab.model().recordings().save(directory.resolve("noted"), file -> {});
 
     lab.until(() -> question.get().isEmpty());
     assertThat(lab.model().run().mayQuit(() -> {})).isTrue();
@@ -297,7 +297,7 @@ class SessionsTest {
 
     startOver();
     assertThat(lab.model().timeline().bookmarks()).isEmpty();
-    assertThat(lab.model().sessions().unsavedBookmarks()).isNotEmpty();
+    assertThat(lab.model().recordings().unsavedBookmarks()).isNotEmpty();
     back();
 
     assertThat(lab.value("n3")).isEqualTo(1);
@@ -312,18 +312,18 @@ class SessionsTest {
     var broken = directory.resolve("broken.hearsay");
     Files.writeString(broken, "no session\n");
 
-    lab.model().sessions().open(broken);
+    lab.model().recordings().open(broken);
     lab.until(() -> !lab.model().notices().shown().isEmpty());
 
     var notice = lab.model().notices().shown().getFirst();
     assertThat(notice.text()).startsWith(LAB.text("session.unopened", "broken.hearsay") + ": ");
     assertThat(lab.model().timeline().isLive()).isTrue();
-    assertThat(lab.model().sessions().progressProperty().get()).isEmpty();
+    assertThat(lab.model().recordings().progressProperty().get()).isEmpty();
   }
 
   @Test
   void aMissingFileIsToldByName() {
-    lab.model().sessions().open(directory.resolve("gone.hearsay"));
+    lab.model().recordings().open(directory.resolve("gone.hearsay"));
 
     lab.until(() -> !lab.model().notices().shown().isEmpty());
 
@@ -334,8 +334,8 @@ class SessionsTest {
   void whatWasDoneBecomesALesson() throws IOException {
     var file = directory.resolve("mine.yaml");
 
-    lab.model().sessions().saveAsLesson(file);
-    lab.until(() -> lab.model().sessions().progressProperty().get().isEmpty());
+    lab.model().recordings().saveAsLesson(file);
+    lab.until(() -> lab.model().recordings().progressProperty().get().isEmpty());
 
     assertThat(lab.model().notices().shown()).isEmpty();
     assertThat(lab.caption().text()).startsWith(LAB.text("session.lesson.saved", "mine.yaml"));
@@ -346,7 +346,7 @@ class SessionsTest {
   void theJournalIsExportedAsText() {
     var file = directory.resolve("values");
 
-    lab.model().sessions().export(TextFormat.CSV, file);
+    lab.model().recordings().export(TextFormat.CSV, file);
     lab.until(() -> lab.caption().text().startsWith(LAB.text("session.exported", "values.csv")));
 
     assertThat(directory.resolve("values.csv")).isNotEmptyFile();
@@ -354,16 +354,16 @@ class SessionsTest {
 
   @Test
   void aRecordingOpensWithoutAClusterAndClosingItStartsOne() throws Exception {
-    var session = SessionFile.read(save(), progress -> {});
+    var session = RecordingFile.read(save(), progress -> {});
     try (var model = new LabViewModel(SETTINGS, LabSettings.DEFAULT)) {
-      model.sessions().show(session, "lesson");
+      model.recordings().show(session, "lesson");
       model.pulse(1_000_000);
 
       assertThat(model.timeline().isLive()).isFalse();
       assertThat(model.snapshotProperty().get().nodes()).hasSize(3);
       model.pace().togglePause();
 
-      model.sessions().close();
+      model.recordings().close();
       var pulses = new long[] {1_000_000};
       await()
           .atMost(Duration.ofSeconds(60))
@@ -387,15 +387,15 @@ class SessionsTest {
     lab.model().operations().operate("n2", 1);
 
     lab.until(() -> lab.value("n1") == 2 && lab.value("n3") == 2);
-    assertThat(lab.model().sessions().recordingProperty().get()).isEmpty();
+    assertThat(lab.model().recordings().recordingProperty().get()).isEmpty();
     assertThat(lab.now().hopNanos()).isEqualTo(PaceScale.LIVELY_NANOS);
   }
 
   @Test
   void anActionInARecordingStartsTheWindowsFirstCluster() throws Exception {
-    var session = SessionFile.read(save(), progress -> {});
+    var session = RecordingFile.read(save(), progress -> {});
     try (var model = new LabViewModel(ClusterSettings.of(5), LabSettings.DEFAULT)) {
-      model.sessions().show(session, "lesson");
+      model.recordings().show(session, "lesson");
       model.timeline().toEnd();
       model.pulse(0);
 
@@ -414,7 +414,7 @@ class SessionsTest {
   }
 
   private Path save() {
-    lab.model().sessions().save(directory.resolve("lesson"), saved -> {});
+    lab.model().recordings().save(directory.resolve("lesson"), saved -> {});
     lab.until(
         () -> lab.caption().text().matches(LAB.pattern("session.saved", ANY, "lesson.hearsay")));
     assertThat(lab.caption().action())
@@ -423,15 +423,15 @@ class SessionsTest {
   }
 
   private void open(Path file) {
-    lab.model().sessions().open(file);
+    lab.model().recordings().open(file);
     lab.until(() -> lab.model().timeline().isRecording());
     lab.pulse();
   }
 
   @Test
   void aFileThatIsAskedForWhileAnotherIsWrittenWaitsForItsTurn() {
-    lab.model().sessions().save(directory.resolve("one"), saved -> {});
-    lab.model().sessions().save(directory.resolve("two"), saved -> {});
+    lab.model().recordings().save(directory.resolve("one"), saved -> {});
+    lab.model().recordings().save(directory.resolve("two"), saved -> {});
 
     lab.until(() -> lab.caption().text().matches(LAB.pattern("session.saved", ANY, "two.hearsay")));
     assertThat(directory.resolve("one.hearsay")).exists();
@@ -440,7 +440,7 @@ class SessionsTest {
   @Test
   void aRecordingOfNodesThatKeptALogContinuesWithOne() throws IOException {
     try (var logged = new PulsedLab(SETTINGS.withLog(true))) {
-      lab.model().sessions().show(logged.model().sessions().current(), "logged");
+      lab.model().recordings().show(logged.model().recordings().current(), "logged");
       lab.model().timeline().toEnd();
       lab.pulse();
 

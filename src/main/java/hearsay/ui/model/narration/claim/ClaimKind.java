@@ -5,7 +5,7 @@ package hearsay.ui.model.narration.claim;
 ///
 /// To add a claim, add its record to one of the [Claim] types and its topic here. `StatusRules`
 /// then fails to compile until it says when the claim holds, or leaves that to the [DataNarrator].
-public enum Topic {
+public enum ClaimKind {
   // The headline. Only the last two can be green, so green means that none of the others holds.
   LESSON_HARM,
   ORDERING,

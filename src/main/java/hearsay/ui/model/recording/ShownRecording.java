@@ -1,9 +1,9 @@
-package hearsay.ui.model.session;
+package hearsay.ui.model.recording;
 
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.journal.RowOrder;
-import hearsay.journal.file.Session;
+import hearsay.journal.file.Recording;
 import hearsay.run.Run;
 import hearsay.ui.model.format.LocalizedProperty;
 import hearsay.ui.model.history.Timeline;
@@ -22,8 +22,8 @@ import javafx.collections.ObservableMap;
 
 /// The window state that a recording stores: journal, bookmarks, node positions and row order.
 /// Closing a recording restores the running cluster's window state. Application thread only.
-public final class ShownSession {
-  private static final Texts TEXTS = Texts.of(ShownSession.class);
+public final class ShownRecording {
+  private static final Texts TEXTS = Texts.of(ShownRecording.class);
 
   private final Timeline timeline;
   private final Appearance appearance;
@@ -31,7 +31,7 @@ public final class ShownSession {
   private final ObjectProperty<RowOrder> rowOrder;
   private final LocalizedProperty title = new LocalizedProperty();
 
-  public ShownSession(
+  public ShownRecording(
       Timeline timeline,
       Appearance appearance,
       ObservableMap<String, double[]> positions,
@@ -47,8 +47,8 @@ public final class ShownSession {
     return title.property();
   }
 
-  Session current() {
-    return new Session(
+  Recording current() {
+    return new Recording(
         timeline.journal(),
         timeline.bookmarks(),
         places(positions),
@@ -56,11 +56,11 @@ public final class ShownSession {
         System.currentTimeMillis());
   }
 
-  /// Returns the session of any run, as it was last shown.
-  Session of(Run run) {
+  /// Returns the recording of any run, as it was last shown.
+  Recording of(Run run) {
     return run.equals(timeline.run())
         ? current()
-        : new Session(
+        : new Recording(
             run.journal(),
             run.bookmarks(),
             run.layout().equals(timeline.run().layout()) ? layout() : run.layout().places,
@@ -68,14 +68,14 @@ public final class ShownSession {
             System.currentTimeMillis());
   }
 
-  Map<String, Session.Position> layout() {
+  Map<String, Recording.Position> layout() {
     return places(positions);
   }
 
-  private static Map<String, Session.Position> places(Map<String, double[]> positions) {
-    var places = new HashMap<String, Session.Position>();
+  private static Map<String, Recording.Position> places(Map<String, double[]> positions) {
+    var places = new HashMap<String, Recording.Position>();
     positions.forEach((node, at) ->
-        places.put(node, new Session.Position(Math.clamp(at[0], 0, 1), Math.clamp(at[1], 0, 1))));
+        places.put(node, new Recording.Position(Math.clamp(at[0], 0, 1), Math.clamp(at[1], 0, 1))));
     return places;
   }
 
@@ -106,6 +106,6 @@ public final class ShownSession {
         DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM, FormatStyle.SHORT)
             .withLocale(Language.current())
             .format(Instant.ofEpochMilli(savedMillis).atZone(ZoneId.systemDefault()));
-    return savedMillis == Session.NO_TIMESTAMP ? name : TEXTS.get("session.title", name, date);
+    return savedMillis == Recording.NO_TIMESTAMP ? name : TEXTS.get("session.title", name, date);
   }
 }

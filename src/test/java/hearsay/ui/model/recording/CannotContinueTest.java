@@ -1,4 +1,4 @@
-package hearsay.ui.model.session;
+package hearsay.ui.model.recording;
 
 import static hearsay.base.text.Wording.CLUSTER;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +25,7 @@ class CannotContinueTest {
   @Test
   void aTraceSaysWhy(@TempDir Path directory) throws IOException {
     try (var lab = new PulsedLab()) {
-      lab.model().sessions().open(Files.writeString(directory.resolve("trace.jsonl"), TRACE));
+      lab.model().recordings().open(Files.writeString(directory.resolve("trace.jsonl"), TRACE));
       lab.until(lab.model().timeline()::isRecording);
       lab.model().timeline().toEnd();
 

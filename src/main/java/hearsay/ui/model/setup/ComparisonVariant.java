@@ -30,16 +30,16 @@ import org.jspecify.annotations.Nullable;
 /// @param aspect formats the value of the differing setting
 /// @param change derives the comparison cluster's settings from the main cluster's
 /// @param engine the comparison cluster's engine; null if both clusters use the same engine
-public record TwinVariant(
+public record ComparisonVariant(
     Function<ClusterSettings, String> aspect,
     UnaryOperator<ClusterSettings> change,
     @Nullable OtherEngine engine)
     implements Variant {
-  private static final Texts TEXTS = Texts.of(TwinVariant.class);
+  private static final Texts TEXTS = Texts.of(ComparisonVariant.class);
 
   public record OtherEngine(String name, ClusterFactory starter) {}
 
-  TwinVariant(Aspect aspect, UnaryOperator<ClusterSettings> change) {
+  ComparisonVariant(Aspect aspect, UnaryOperator<ClusterSettings> change) {
     this(aspect::text, change, null);
   }
 
@@ -128,8 +128,8 @@ public record TwinVariant(
   }
 
   /// Creates a variant that runs another engine, using only settings that every engine supports.
-  public static TwinVariant of(OtherEngine engine) {
-    return new TwinVariant(_ -> engine.name(), TwinVariant::plain, engine);
+  public static ComparisonVariant of(OtherEngine engine) {
+    return new ComparisonVariant(_ -> engine.name(), ComparisonVariant::plain, engine);
   }
 
   /// Reduces the settings to those that every engine supports.
@@ -139,23 +139,23 @@ public record TwinVariant(
         .withHost(settings.host());
   }
 
-  public static TwinVariant of(Rule rule) {
-    return new TwinVariant(
+  public static ComparisonVariant of(Rule rule) {
+    return new ComparisonVariant(
         Aspect.RULE, settings -> settings.withBug(InjectedBug.NONE).withRule(rule));
   }
 
-  public static TwinVariant of(InjectedBug bug) {
-    return new TwinVariant(Aspect.RULE, settings -> settings.withBug(bug));
+  public static ComparisonVariant of(InjectedBug bug) {
+    return new ComparisonVariant(Aspect.RULE, settings -> settings.withBug(bug));
   }
 
-  public static TwinVariant of(Consistency consistency) {
-    return new TwinVariant(
+  public static ComparisonVariant of(Consistency consistency) {
+    return new ComparisonVariant(
         Aspect.CONSISTENCY, onTree(settings -> settings.withConsistency(consistency)));
   }
 
   /// Creates a race against another style of gossip in rounds.
-  public static TwinVariant of(GossipStyle style) {
-    return new TwinVariant(
+  public static ComparisonVariant of(GossipStyle style) {
+    return new ComparisonVariant(
         Aspect.GOSSIP,
         own ->
             own.gossipMode().hasRounds()
@@ -168,12 +168,12 @@ public record TwinVariant(
     return own -> own.gossipMode().hasRounds() ? own : change.apply(own);
   }
 
-  public static TwinVariant of(Topology topology) {
-    return new TwinVariant(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
+  public static ComparisonVariant of(Topology topology) {
+    return new ComparisonVariant(Aspect.TOPOLOGY, settings -> settings.withTopology(topology));
   }
 
-  static TwinVariant ofOtherLog() {
-    return new TwinVariant(Aspect.LOG, TwinVariant::withOtherLog);
+  static ComparisonVariant ofOtherLog() {
+    return new ComparisonVariant(Aspect.LOG, ComparisonVariant::withOtherLog);
   }
 
   /// Toggles the write-ahead log, and removes the injected bug if it cannot occur with the new
@@ -188,15 +188,15 @@ public record TwinVariant(
   }
 
   /// The variants available for a cluster.
-  public static List<TwinVariant> offers(ClusterSettings settings, int nodes) {
+  public static List<ComparisonVariant> offers(ClusterSettings settings, int nodes) {
     var rule = settings.rule();
     var offers =
         new ArrayList<>(
             switch (rule.family()) {
               case STATE_COUNTER -> ofCounters();
               case OPERATION_COUNTER -> List.of(of(Rule.PN));
-              case CUSTOM_COUNTER -> Rule.COUNTERS.stream().map(TwinVariant::of).toList();
-              case CART -> Rule.CARTS.stream().map(TwinVariant::of).toList();
+              case CUSTOM_COUNTER -> Rule.COUNTERS.stream().map(ComparisonVariant::of).toList();
+              case CART -> Rule.CARTS.stream().map(ComparisonVariant::of).toList();
             });
     Rule.OPERATIONS.stream()
         .filter(other -> other.type() == rule.type() && nodes <= other.maxNodes())
@@ -205,13 +205,13 @@ public record TwinVariant(
     if (nodes > NodeSettings.FEW_PEERS && rule.sendsStates()) {
       var usual = settings.gossip();
       var fanoutOne = new GossipSettings(1, usual.syncIntervalMillis(), usual.maxSyncPeers());
-      offers.add(new TwinVariant(Aspect.FANOUT, onTree(own -> own.withGossip(fanoutOne))));
+      offers.add(new ComparisonVariant(Aspect.FANOUT, onTree(own -> own.withGossip(fanoutOne))));
     }
     return offers.stream().filter(offer -> offer.suits(settings)).toList();
   }
 
-  private static List<TwinVariant> ofCounters() {
-    var offers = new ArrayList<TwinVariant>();
+  private static List<ComparisonVariant> ofCounters() {
+    var offers = new ArrayList<ComparisonVariant>();
     GossipStyle.IN_ROUNDS.forEach(style -> offers.add(of(style)));
     Rule.COUNTERS.forEach(rule -> offers.add(of(rule)));
     offers.addAll(List.of(of(Consistency.EVENTUAL), of(Consistency.MAJORITY)));

@@ -41,7 +41,7 @@ import tools.jackson.databind.ser.std.StdConvertingSerializer;
 
 /// The Jackson module for types with a custom JSON form. Replica IDs are written as `n1#1f`,
 /// addresses as `127.0.0.1:7001`, and state hashes as 32 hexadecimal digits.
-final class SessionTypes extends SimpleModule {
+final class RecordingTypes extends SimpleModule {
   private static final long serialVersionUID = 1;
   private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,16}");
   private static final int WORD_DIGITS = 16;
@@ -50,18 +50,18 @@ final class SessionTypes extends SimpleModule {
   /// The maximum heap size of an `OperationSet`. Even a short JSON value can expand to this size.
   private static final long MAX_SET_BYTES = 8 << 10;
 
-  SessionTypes() {
+  RecordingTypes() {
     addDeserializer(String.class, new InterningReader());
-    addSerializer(Detail.class, new SessionDetails.Writer());
-    addDeserializer(Detail.class, new SessionDetails.Reader());
+    addSerializer(Detail.class, new RecordingDetails.Writer());
+    addDeserializer(Detail.class, new RecordingDetails.Reader());
     setDeserializerModifier(new LegacySnapshots());
-    text(ActorId.class, SessionTypes::actor);
+    text(ActorId.class, RecordingTypes::actor);
     text(PeerAddress.class, PeerAddress::parse);
-    text(ConsistencyLevel.class, SessionTypes::level);
-    text(StateHash.class, SessionTypes::hash);
+    text(ConsistencyLevel.class, RecordingTypes::level);
+    text(StateHash.class, RecordingTypes::hash);
     write(VersionedCounter.class, (state, _) -> new Versioned(state.version(), state.value()));
     read(Versioned.class, VersionedCounter.class, (stored, _) -> stored.state());
-    write(PnCounter.class, SessionTypes::encode);
+    write(PnCounter.class, RecordingTypes::encode);
     read(Integer.class, PnCounter.class, (number, context) -> StateTable.of(context).get(number));
     addDeserializer(CounterState.class, new StateReader());
     addDeserializer(ReplicaState.class, new AnyStateReader());
@@ -76,7 +76,7 @@ final class SessionTypes extends SimpleModule {
         (amount, _) ->
             amount == 0 ? new ClientRequest.Read() : new ClientRequest.Write(Operation.of(amount)));
     write(OperationSet.class, (set, _) -> set.saved());
-    read(OperationSet.Saved.class, OperationSet.class, SessionTypes::restored);
+    read(OperationSet.Saved.class, OperationSet.class, RecordingTypes::restored);
     write(Reachability.class, (reachability, _) -> reachability.saved());
     read(Reachability.Saved.class, Reachability.class, (saved, _) -> saved.restored());
     // Sort sets to make the output deterministic.

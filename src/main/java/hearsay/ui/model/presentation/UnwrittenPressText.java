@@ -3,27 +3,27 @@ package hearsay.ui.model.presentation;
 import static hearsay.ui.model.presentation.Presentation.QUESTION;
 
 import hearsay.journal.text.StepText;
-import hearsay.run.Interlude;
+import hearsay.run.UnwrittenPress;
 import java.util.stream.Collectors;
 
-/// What the class reads at an [Interlude].
-final class InterludeText {
+/// What the class reads at an [UnwrittenPress].
+final class UnwrittenPressText {
   /// The most steps that are named. More are only counted.
   private static final int MAX_NAMED = 3;
 
-  private InterludeText() {}
+  private UnwrittenPressText() {}
 
-  static String of(Interlude interlude, boolean isLecture) {
+  static String of(UnwrittenPress unwrittenPress, boolean isLecture) {
     int kind = isLecture ? 1 : 0;
-    return switch (interlude) {
-      case Interlude.End.OF_STORY -> QUESTION.get("end.story", kind);
-      case Interlude.End.OF_SCENE -> QUESTION.get("end.scene");
-      case Interlude.Return it ->
+    return switch (unwrittenPress) {
+      case UnwrittenPress.End.OF_STORY -> QUESTION.get("end.story", kind);
+      case UnwrittenPress.End.OF_SCENE -> QUESTION.get("end.scene");
+      case UnwrittenPress.Return it ->
           QUESTION.get(it.endsComparison() ? "return.compared" : "return", kind, undone(it));
     };
   }
 
-  private static String undone(Interlude.Return undone) {
+  private static String undone(UnwrittenPress.Return undone) {
     var steps = undone.steps();
     if (undone.count() == 0) {
       return QUESTION.get("undone.scene");
