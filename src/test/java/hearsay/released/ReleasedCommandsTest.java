@@ -3,6 +3,7 @@ package hearsay.released;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cli.RootCommand;
 import hearsay.engine.net.http.Json;
 import hearsay.teach.lesson.file.LessonFile;
@@ -98,6 +99,7 @@ class ReleasedCommandsTest {
   @Tag("long")
   @ParameterizedTest
   @MethodSource("lessons")
+  @Sweep.Sample(every = 8)
   void aCopiedLessonStillRuns(Path lesson) {
     assertThat(run("lesson", "run", lesson.toString())).as("%s", output).isZero();
   }

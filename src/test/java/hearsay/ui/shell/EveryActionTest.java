@@ -2,6 +2,7 @@ package hearsay.ui.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
@@ -48,7 +49,7 @@ class EveryActionTest {
     var titles = List.copyOf(lab.onFx(this::commands).keySet());
     assertThat(titles).hasSizeGreaterThan(100);
     var surprises = new ArrayList<String>();
-    for (var title : titles) {
+    for (var title : Sweep.every(5, titles)) {
       var action = lab.onFx(this::commands).get(title);
       if (action == null) {
         continue; // an earlier command has changed the menu

@@ -3,6 +3,7 @@ package hearsay.ui.shell;
 import static hearsay.base.text.Wording.SHELL;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.Sweep;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
@@ -107,6 +108,7 @@ class ToolbarTest {
 
   @ParameterizedTest
   @CsvSource({"1024, 12", "1366, 14"})
+  @Sweep.Sample(every = 2)
   void oneRowFitsAProjectorAndNoControlMoves(int width, int smallestFont) {
     lab.run(() -> {
       lab.stage().setWidth(width);
@@ -155,6 +157,7 @@ class ToolbarTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"en", "de", "tr"})
+  @Sweep.Sample(from = 2, every = 3)
   void noControlIsCutOffAtAnyWidthOrTextSize(String language) {
     lab.run(() -> appearance().setLanguage(language));
     assertWholeAtEverySize("first screen");

@@ -53,7 +53,8 @@ public final class StatusFollower {
     this.journal = journal;
   }
 
-  /// Returns that status for a diagram whose labels may have an event to describe.
+  /// Returns the status just before a journal position, as it is shown outside a lesson once the
+  /// last deliveries have been read. `event` is the one that a diagram's labels describe.
   public static Status at(Journal journal, long position, Optional<LabelledEvent> event) {
     var now = journal.snapshotAt(position);
     var moment = new ShownMoment(now, now, List.of(), true, false, Long.MAX_VALUE / 2, 0);

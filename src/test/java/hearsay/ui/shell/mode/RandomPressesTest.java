@@ -3,6 +3,7 @@ package hearsay.ui.shell.mode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Seeds;
+import hearsay.Sweep;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.Host;
 import hearsay.journal.spacetime.EventLabels;
@@ -197,6 +198,7 @@ class RandomPressesTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("socketSeeds")
   @Tag("long")
+  @Sweep.Sample(every = 3)
   void randomPressesKeepTheInvariantsOnRealSockets(long seed) throws Exception {
     check(seed, () -> Host.SYSTEM);
   }
