@@ -200,7 +200,8 @@ public final class LabViewModel implements AutoCloseable {
       RunController run, @Nullable Engine otherSide, boolean isBeside, LabSettings settings) {
     this.otherSide = otherSide;
     this.run = run;
-    reader = new JournalReader(run.settings().host().scheduler());
+    var scheduler = run.settings().host().scheduler();
+    reader = new JournalReader(scheduler);
     timeline = createTimeline();
     gate = new CommandGate(run, captions, () -> presentation.get().controls());
     modes = new ModeSwitch(run, gate.confirmation(), new WindowFeatures(this));
@@ -223,9 +224,7 @@ public final class LabViewModel implements AutoCloseable {
         new ComparisonViewModel(run, timeline, presentation, appearance, tree, positions, prompt);
     var savedRule = settings.start().cluster().rule();
     choice = new ClusterChoice(run, comparison, gate, captions, notices, pace, savedRule);
-    gossip =
-        new GossipViewModel(
-            panes, comparison, presentation, links, run.settings().host().scheduler());
+    gossip = new GossipViewModel(panes, comparison, presentation, links, scheduler);
     races = new Races(run, comparison, presentation, choice, operations, captions);
     delivery = new DeliveryMode(run, gate, captions);
     storyPlayer = new StoryPlayer(run, modes, presentation, timeline, choice, notices, captions);

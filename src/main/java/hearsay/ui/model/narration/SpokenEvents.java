@@ -68,7 +68,7 @@ public final class SpokenEvents {
             && it.reception() == Reception.REFUSED);
   }
 
-  /// Describes the events during a lesson.
+  /// Describes the events in order, and returns at most the last `limit` sentences.
   ///
   /// @param isStatusHidden whether a lesson withholds conclusions, so that a request is described
   ///   only as its badge describes it
