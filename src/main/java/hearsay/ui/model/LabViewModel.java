@@ -164,7 +164,6 @@ public final class LabViewModel implements AutoCloseable {
   private final ArrivalPacer arrivals = new ArrivalPacer();
   private final PulseRate rate;
   private final CaptionActions captionActions;
-  private final LabSettings loaded;
 
   private boolean isMerging;
   private long frameNanos;
@@ -259,7 +258,6 @@ public final class LabViewModel implements AutoCloseable {
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.addStill(_ -> presets.onFrame());
     start = new StartChoice(settings.start(), current, presets, captions, this::resetWindow);
-    loaded = settings;
     var compared = comparison.shownProperty().map(LabViewModel::selection);
     inspector = new InspectorOpener(panes, appearance, presentation, selection, compared);
     displayRun();
