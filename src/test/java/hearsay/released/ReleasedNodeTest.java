@@ -9,12 +9,15 @@ import hearsay.engine.node.NodeSettings;
 import hearsay.engine.server.StandaloneNode;
 import hearsay.engine.server.StandaloneSettings;
 import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Properties;
 import java.util.Set;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,10 +48,25 @@ class ReleasedNodeTest {
           .isEqualTo(
               JsonMapper.shared().readTree(expected.toString().replace("part0", "versioned")));
       var metrics = get(node, "/metrics");
-      var changelog = Samples.changelog();
       assertThat(Files.readAllLines(archive.resolveSibling("metrics.txt")))
-          .filteredOn(metric -> !changelog.contains("\n| `" + metric + "` |"))
           .allMatch(metric -> metrics.contains("# TYPE " + metric + " "));
+    }
+  }
+
+  @Test
+  void theCommitCountersMatchTheHistogram() throws Exception {
+    try (var node = start(Rule.PN)) {
+      node.runner().operate(1, 0).join();
+      node.runner().operate(1, 0).join();
+
+      var metrics = new Properties();
+      metrics.load(new StringReader(get(node, "/metrics")));
+
+      assertThat(metrics)
+          .containsEntry("hearsay_log_commits_total", "2")
+          .containsEntry(
+              "hearsay_log_commit_seconds_total",
+              metrics.get("hearsay_log_commit_duration_seconds_sum"));
     }
   }
 

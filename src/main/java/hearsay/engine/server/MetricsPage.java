@@ -230,6 +230,14 @@ record MetricsPage(
             "Time to write one group commit and sync it to disk.",
             log.commits)
         .counter(
+            "hearsay_log_commits_total",
+            "Records written and synced to disk.",
+            log.commits.cumulativeCounts().getLast())
+        .counter(
+            "hearsay_log_commit_seconds_total",
+            "Total time spent writing and syncing records.",
+            log.commits.totalSeconds())
+        .counter(
             "hearsay_log_refused_commits_total",
             "Commits rejected because the disk was full or read-only.",
             log.notWritten.sum())

@@ -76,7 +76,7 @@ class PlayOperationsTest {
         "Operations --delivery=Fifo",
         "--delivery fifo operations",
         "operations-fifo",
-        "OPERATIONS_FIFO --delivery fifo"
+        "OPERATIONS-FIFO --delivery fifo"
       })
   void fifoHasSeveralSpellings(String words) {
     var command = "rule play " + words + " A+1>m1 m1>B B-1>m2 m2>C m2>C --json";
