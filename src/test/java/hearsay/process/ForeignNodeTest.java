@@ -69,12 +69,12 @@ class ForeignNodeTest {
 
   @Test
   void thePageOfPythonJoinsUnderThePart0Rule() throws Exception {
-    joins("versioned", "%d at version ");
+    joins("versioned", "part0_node.py", "%d at version ");
   }
 
   @Test
   void itsFullerSisterJoinsUnderThePnRule() throws Exception {
-    joins("pn", "%d, received from ");
+    joins("pn", "pn_node.py", "%d, received from ");
   }
 
   @ParameterizedTest
@@ -150,7 +150,7 @@ class ForeignNodeTest {
   }
 
   /// Operations of nodes and foreign node do not overlap, so that none is lost under either rule.
-  private void joins(String rule, String hears) throws Exception {
+  private void joins(String rule, String file, String hears) throws Exception {
     assumeTrue(isTherePython(), "there is no python3 here to run the example");
     var discovery = children.discovery("--ttl", "5s").discovery();
     var n1 = children.node("n1", "--rule", rule, "--discovery", discovery.toString());
@@ -160,8 +160,7 @@ class ForeignNodeTest {
 
     var foreign =
         children.startOther(
-            "python",
-            List.of("python3", "src/examples/" + rule + "_node.py", discovery.toString()));
+            "python", List.of("python3", "src/examples/" + file, discovery.toString()));
 
     awaitValue(4, n1, n2);
     assertThat(Api.listed(discovery)).hasSize(3);
