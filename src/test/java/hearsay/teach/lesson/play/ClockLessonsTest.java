@@ -33,9 +33,9 @@ class ClockLessonsTest {
           PN | n1+1 n1>m1 n3+1 m1>n2 n2>m2 n1+1 m2>n3 | precedes(n2, n3) | yes
           PN | n1+1>m1 n1+1 m1>n2 m1>n2 | vector(n2) | (1, 2, 0)
           PN | n1+1 | precedes(n2, n1) | no
-          OPERATIONS_CAUSAL | n1+10>m1 m1>n2 n1-1>m2 n2-2>m3 m3>n3 m2>n3 m1>n3 | lamport(n3) | 8
-          OR_SET | n1+milk n1>n2 n2-milk n2+eggs n2>n3 | vector(n3) | (2, 4, 1)
-          OR_SET | n1+milk n1>n2 n2-milk n2+eggs n2>n3 | versions(n3) | (1, 2, 0)
+          operations | n1+10>m1 m1>n2 n1-1>m2 n2-2>m3 m3>n3 m2>n3 m1>n3 | lamport(n3) | 8
+          or-set | n1+milk n1>n2 n2-milk n2+eggs n2>n3 | vector(n3) | (2, 4, 1)
+          or-set | n1+milk n1>n2 n2-milk n2+eggs n2>n3 | versions(n3) | (1, 2, 0)
           """)
   void clocksCountTheEventsOfAStory(String rule, String story, String query, String expected)
       throws IOException {
