@@ -27,6 +27,7 @@ record DurabilityChapter(TourDriver driver) {
     driver.showDetails(true);
     var shell = Texts.of(LabWindow.class);
     if (!driver.isRule(Rule.PN)) {
+      driver.startOver(); // or the new rule would repeat the previous chapter
       driver.robot().choose("rule", shell.get("rule.pn", ClusterChoice.name(Rule.PN)));
       driver.until("the new cluster runs", now -> TourDriver.runs(now, Rule.PN));
       driver.until("the new cluster uses the PN-counter", now -> isFresh(now));

@@ -20,6 +20,7 @@ record VersionedChapter(TourDriver driver) {
   private void chooseRule() {
     driver.showDetails(true);
     if (!driver.isRule(Rule.VERSIONED)) {
+      driver.startOver(); // or the new rule would repeat the previous chapter
       var name = ClusterChoice.name(Rule.VERSIONED);
       driver.robot().choose("rule", Texts.of(LabWindow.class).get("rule.versioned", name));
       driver.until("the new cluster runs", now -> TourDriver.runs(now, Rule.VERSIONED));
