@@ -50,7 +50,7 @@ class ExaminationTest {
 
     assertThat(json.path("passed").asBoolean(true)).isFalse();
     assertThat(json.at("/topics/hostile/failed").asInt()).isEqualTo(1);
-    assertThat(json.at("/cases/0/outcome").asString()).isEqualTo("failed");
+    assertThat(json.at("/cases/0/status").asString()).isEqualTo("failed");
     assertThat(json.at("/cases/0/exchanged/0/hex").asString()).startsWith("0e 31 32 37");
   }
 
