@@ -4,6 +4,7 @@ import static hearsay.base.text.Wording.CLOCKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Wording;
+import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.file.Recording;
@@ -23,6 +24,7 @@ import hearsay.ui.model.narration.claim.LinkClaim;
 import hearsay.ui.model.narration.clock.ClockText;
 import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.settings.StageView;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,9 +141,15 @@ class ClockStatusTest {
   private static Status end(String text, EventLabels labels, boolean isBlank) throws Exception {
     var story = Story.parse(text);
     var rule = story.rule();
-    var session =
-        StoryRecorder.record(story, ClusterSettings.of(1).withRule(rule == null ? Rule.PN : rule));
-    return at(session, session.journal().end(), labels, isBlank);
+    var host = new MemoryHost(1);
+    var settings = ClusterSettings.of(1).withHost(host).withRule(rule == null ? Rule.PN : rule);
+    try (var recorder = new StoryRecorder(story, settings)) {
+      recorder.play();
+      // The sockets of a cut link close after the step has returned.
+      host.scheduler().sleep(Duration.ofMillis(100));
+      var recording = recorder.recording();
+      return at(recording, recording.journal().end(), labels, isBlank);
+    }
   }
 
   static Status at(Recording session, long position, EventLabels labels, boolean isBlank) {
