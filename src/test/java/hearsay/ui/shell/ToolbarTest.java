@@ -94,6 +94,7 @@ class ToolbarTest {
   @Test
   void menusHaveTwoLevelsAndTheSearchFindsEveryItem() {
     inEveryMode(mode -> {
+      assertThat(((MenuBar) lab.node("#menuBar")).isUseSystemMenuBar()).as("JDK-8393642").isFalse();
       var menus = ((MenuBar) lab.node("#menuBar")).getMenus();
       var found =
           new ActionSearch(lab.window().actions())

@@ -1,6 +1,5 @@
 package hearsay.ui.shell.action;
 
-import hearsay.base.platform.OperatingSystem;
 import java.util.List;
 import javafx.scene.control.CheckMenuItem;
 import javafx.scene.control.Menu;
@@ -12,21 +11,11 @@ import javafx.scene.input.KeyEvent;
 /// Converts actions to JavaFX menus. A menu is filled each time it opens, so it is always current
 /// and costs little at startup.
 public final class ActionMenus {
-  /// About a screenful. A menu that lists a thousand nodes gets the rest when it opens.
-  private static final int MAX_INITIAL_ITEMS = 40;
-
   private ActionMenus() {}
 
   public static Menu menu(ActionGroup group) {
     var menu = new Menu(group.text().get());
-    if (OperatingSystem.MAC.isCurrent()) {
-      // Cocoa does not promise to show items that are added while a menu opens.
-      menu.getItems()
-          .setAll(items(group.listedEntries().stream().limit(MAX_INITIAL_ITEMS).toList()));
-    }
-    if (menu.getItems().isEmpty()) {
-      menu.getItems().add(new MenuItem()); // JavaFX does not open an empty menu
-    }
+    menu.getItems().add(new MenuItem()); // JavaFX does not open an empty menu
     menu.setOnShowing(event -> menu.getItems().setAll(items(group.listedEntries())));
     return menu;
   }
@@ -60,12 +49,7 @@ public final class ActionMenus {
     item.setOnAction(event -> action.run());
     var keys = action.shortcutText();
     if (!keys.isEmpty()) {
-      if (OperatingSystem.MAC.isCurrent()) {
-        // The system menu bar displays only accelerators that it also handles.
-        item.setText(item.getText() + " (" + keys + ")");
-      } else {
-        item.setAccelerator(new ShortcutLabel(keys));
-      }
+      item.setAccelerator(new ShortcutLabel(keys));
     }
     return item;
   }

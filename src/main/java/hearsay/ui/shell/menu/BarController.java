@@ -89,6 +89,9 @@ public final class BarController {
 
   @FXML
   private void initialize() {
+    // The menus stay in the window on macOS too. With JavaFX 27.0.1.1 on macOS 27, a click on the
+    // system menu bar while a popup is open stops all mouse events (JDK-8393642). They can move
+    // there once pom.xml has a JavaFX with the fix, which is expected in 27.0.2.
     for (var group : actions.menus()) {
       var menu = ActionMenus.menu(group);
       menu.setId(group.id().replace('.', '-'));
@@ -352,8 +355,6 @@ public final class BarController {
     rule.setGraphic(cluster.showsBug() ? bugIcon : null);
     Visibility.set(rule, !hidden.contains("rule") || cluster.showsBug());
     menuBar.getMenus().getFirst().setVisible(!hidden.contains("file"));
-    var hasMenus = !hidden.contains("menus");
-    menuBar.setUseSystemMenuBar(hasMenus);
-    Visibility.set(menus, hasMenus);
+    Visibility.set(menus, !hidden.contains("menus"));
   }
 }

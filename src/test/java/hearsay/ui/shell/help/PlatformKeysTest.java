@@ -66,12 +66,12 @@ class PlatformKeysTest {
   }
 
   @Test
-  void macMenuItemsNameTheirKeyButHaveNoAccelerator() {
+  void macMenuItemsShowTheirKeyInMacNotation() {
     var action = Action.named("x", () -> {}).withKeys(Shortcut.control(KeyCode.S));
     OperatingSystem.MAC.simulate(() -> {
       var item = ActionMenus.item(action);
-      assertThat(item.getText()).contains("⌘S");
-      assertThat(item.getAccelerator()).isNull();
+      assertThat(item.getText()).isEqualTo(action.text().get());
+      assertThat(item.getAccelerator().getDisplayText()).isEqualTo("⌘S");
     });
   }
 
