@@ -122,7 +122,7 @@ class ArchitectureTest {
         Room.of("engine.fault", "base.contract engine.protocol"),
         Room.of("base.text", "base.contract"),
         Room.of("base.concurrent", "base.contract"),
-        Room.of("base.file", "base.contract base.text base.concurrent"),
+        Room.of("base.file", "base.contract base.text base.concurrent base.platform"),
         Room.of("base.platform", "base.contract"),
         Room.of("engine.net.tls", "base.contract base.text base.file"),
         Room.of(
@@ -138,7 +138,7 @@ class ArchitectureTest {
         Room.of(
             "engine.net.discovery",
             "base.contract engine.protocol engine.net.http base.text engine.net.tls"),
-        Room.of("engine.wal", "base.contract engine.crdt"),
+        Room.of("engine.wal", "base.contract base.file engine.crdt"),
         Room.of("engine.wal.format", "base.contract engine.crdt"),
         Room.of(
             "engine.runtime",
@@ -254,6 +254,23 @@ class ArchitectureTest {
               .dependOnClassesThat()
               .resideInAnyPackage(layers.subList(i, layers.size()).toArray(String[]::new)));
     }
+  }
+
+  @Test
+  void filesAreRenamedAndDeletedThroughHeldFiles() {
+    check(
+        noClasses()
+            .that(not(named("hearsay\\.base\\.file\\.HeldFiles")))
+            .and()
+            .resideOutsideOfPackage("hearsay.ui.model.work")
+            .should()
+            .accessTargetWhere(
+                describe(
+                    "a file is renamed or deleted",
+                    access ->
+                        access.getTargetOwner().getName().equals("java.nio.file.Files")
+                            && access.getName().matches("move|delete.*")))
+            .because("on Windows, a virus scanner may hold the file for a moment"));
   }
 
   @Test

@@ -49,7 +49,8 @@ public final class AtomicFile {
     void writeTo(OutputStream out) throws IOException;
   }
 
-  /// Writes `content` to a temporary file beside `file`, syncs it and renames it to `file`.
+  /// Writes `content` to a temporary file beside `file`, syncs it and renames it to `file`. It
+  /// waits for [HeldFiles].
   ///
   /// @throws IOException with a user-facing message if writing fails. Normally `file` is unchanged.
   ///   If `file` was being overwritten in place, the message gives the path of a complete copy of
@@ -124,11 +125,11 @@ public final class AtomicFile {
         overwrite(fresh, target);
         return;
       }
-      Files.move(
+      HeldFiles.move(
           fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       if (UNFINISHED.remove(fresh)) {
-        Files.deleteIfExists(fresh);
+        HeldFiles.delete(fresh);
       }
     }
   }
@@ -148,12 +149,13 @@ public final class AtomicFile {
         throw new IOException(TEXTS.get("copy_kept", reason(e), fresh.toString()), e);
       }
     }
-    Files.delete(fresh);
+    HeldFiles.delete(fresh);
   }
 
   private static void fill(Path fresh, Content content) throws IOException {
     try (var channel =
-        FileChannel.open(fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+        HeldFiles.retry(
+            () -> FileChannel.open(fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE))) {
       writeBuffered(content, Channels.newOutputStream(channel));
       channel.force(true);
     }

@@ -60,7 +60,7 @@ public final class TemporaryFolders {
     var channel = FileChannel.open(fresh, CREATE_NEW, WRITE);
     LOCKS.put(folder, channel);
     if (channel.tryLock() != null) {
-      Files.move(fresh, folder.resolve(LOCK_FILE));
+      HeldFiles.move(fresh, folder.resolve(LOCK_FILE));
     }
   }
 
@@ -98,12 +98,12 @@ public final class TemporaryFolders {
           var files = Files.walk(folder)) {
         for (var file : files.sorted(Comparator.reverseOrder()).toList()) {
           if (!file.equals(folder) && !file.equals(lockFile)) {
-            Files.deleteIfExists(file);
+            HeldFiles.delete(file);
           }
         }
       }
-      Files.deleteIfExists(lockFile);
-      Files.deleteIfExists(folder);
+      HeldFiles.delete(lockFile);
+      HeldFiles.delete(folder);
     } catch (IOException | UncheckedIOException e) {
       // Another process may have deleted it at the same time.
       if (Files.exists(folder)) {

@@ -2,6 +2,7 @@ package hearsay.engine.wal;
 
 import static java.util.Objects.requireNonNull;
 
+import hearsay.base.file.HeldFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -152,7 +153,8 @@ final class RealDisk implements Disk {
   @Override
   public Output open(Path file) throws IOException {
     return new ChannelOutput(
-        FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS));
+        HeldFiles.retry(
+            () -> FileChannel.open(file, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)));
   }
 
   static FileAttribute<?>[] withPermissions(Path path, String permissions) {
@@ -173,12 +175,12 @@ final class RealDisk implements Disk {
 
   @Override
   public void move(Path from, Path to) throws IOException {
-    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    HeldFiles.move(from, to, StandardCopyOption.ATOMIC_MOVE);
   }
 
   @Override
   public void delete(Path file) throws IOException {
-    Files.deleteIfExists(file);
+    HeldFiles.delete(file);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package hearsay.ui.tour;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.file.HeldFiles;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.shell.LabWindow;
@@ -25,7 +26,7 @@ record Screenshots(LabWindow window, Path directory) {
   static void prepare(Path directory) throws IOException {
     try {
       Files.createDirectories(directory);
-      Files.delete(Files.createTempFile(directory, "hearsay", ".tmp"));
+      HeldFiles.delete(Files.createTempFile(directory, "hearsay", ".tmp"));
     } catch (IOException e) {
       throw new IOException(refusal(directory, reason(e)), e);
     }

@@ -1,6 +1,7 @@
 package hearsay.ui.model.settings;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.file.HeldFiles;
 import hearsay.base.file.TextFile;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Texts;
@@ -90,7 +91,8 @@ public record SettingsFile(Path path) implements ProgressMigration.Source {
   private Optional<ObjectNode> read() throws IOException {
     try {
       return Files.exists(path)
-          ? Optional.of(SettingsJson.parse(TextFile.read(path, MAX_BYTES).validText()))
+          ? Optional.of(
+              SettingsJson.parse(HeldFiles.retry(() -> TextFile.read(path, MAX_BYTES)).validText()))
           : Optional.empty();
     } catch (IllegalArgumentException invalid) {
       throw new IOException(invalid.getMessage(), invalid);
@@ -127,7 +129,8 @@ public record SettingsFile(Path path) implements ProgressMigration.Source {
     var lock = path.resolveSibling(path.getFileName() + ".lock");
     synchronized (SettingsFile.class) { // a file lock excludes only other processes
       try (var channel =
-          FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+          HeldFiles.retry(
+              () -> FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE))) {
         lockIfSupported(channel);
         var file = read();
         write(
@@ -170,7 +173,7 @@ public record SettingsFile(Path path) implements ProgressMigration.Source {
   private String setAside() {
     var bad = badFile();
     try {
-      Files.move(path, bad, StandardCopyOption.REPLACE_EXISTING);
+      HeldFiles.move(path, bad, StandardCopyOption.REPLACE_EXISTING);
       return TEXTS.get("settings.kept", bad);
     } catch (IOException e) {
       return TEXTS.get("settings.unread", path);

@@ -1,5 +1,6 @@
 package hearsay.ui.model.settings.migration;
 
+import hearsay.base.file.HeldFiles;
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.WorkStore;
 import java.io.IOException;
@@ -65,7 +66,7 @@ public record ProgressMigration(Source settings, WorkStore store) implements Wor
   @Override
   public void erase() throws IOException {
     store.erase();
-    Files.deleteIfExists(settings.badFile());
+    HeldFiles.delete(settings.badFile());
     if (settings.releasedProgress().isPresent()) {
       settings.dropReleasedProgress(_ -> true);
     }
