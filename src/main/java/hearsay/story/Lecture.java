@@ -66,7 +66,15 @@ public record Lecture(List<Story> stories, List<StoryWarning> warnings) {
   ///
   /// @throws StoryException naming each line that is wrong
   public static Lecture parse(String text) throws StoryException {
-    return LectureParser.parse(text);
+    return parse(text, null);
+  }
+
+  /// Like [#parse(String)].
+  ///
+  /// @param chosen the rule that the caller will use in place of each story's own, if any. It only
+  ///   decides what an error advises
+  public static Lecture parse(String text, @Nullable Rule chosen) throws StoryException {
+    return LectureParser.parse(text, chosen);
   }
 
   /// The text of the `title:` line; empty if there is none.

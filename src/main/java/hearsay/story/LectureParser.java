@@ -1,6 +1,7 @@
 package hearsay.story;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class LectureParser {
 
   private final List<String> lines;
   private final int maxNode;
+  private final @Nullable Rule chosen;
   private final List<Story> stories = new ArrayList<>();
   private final Mistakes mistakes = new Mistakes(this::explain);
 
@@ -49,17 +51,18 @@ final class LectureParser {
   private @Nullable String title;
   private int firstLine;
 
-  private LectureParser(String whole) {
+  private LectureParser(String whole, @Nullable Rule chosen) {
+    this.chosen = chosen;
     lines = List.of(whole.split("\\R", -1));
     maxNode = StoryParser.maxNode(lines);
     commands = new StoryParser(maxNode, mistakes);
   }
 
-  static Lecture parse(String text) throws StoryException {
+  static Lecture parse(String text, @Nullable Rule chosen) throws StoryException {
     if (text.length() - (text.endsWith("\n") ? 1 : 0) > MAX_CHARS) {
       throw StoryException.of("text.long", MAX_CHARS);
     }
-    return new LectureParser(text).readAll();
+    return new LectureParser(text, chosen).readAll();
   }
 
   private Lecture readAll() throws StoryException {
@@ -212,7 +215,7 @@ final class LectureParser {
 
   private void endScene() {
     try {
-      var story = commands.story(title, firstLine, text.toString());
+      var story = commands.story(title, firstLine, text.toString(), chosen);
       stories.add(
           stories.isEmpty() && lectureTitle != null
               ? story.with(story.prose().startingWith(lectureTitle))

@@ -2,9 +2,11 @@ package hearsay.story;
 
 import hearsay.base.text.ProcessNames;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.gossip.GossipMode;
+import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
@@ -94,7 +96,7 @@ final class Opening {
   void read(String verb, int line, CommandParser parser, TokenStream tokens) {
     switch (verb) {
       case "rule" -> rule = parser.rule();
-      case "nodes" -> nodes = parser.number(Story.MAX_NODES_IN_ROUNDS);
+      case "nodes" -> nodes = count(parser, tokens);
       case "topology" -> topology = parser.topology();
       case "seed" -> seed = (tokens.takeIf("-") ? -1 : 1) * tokens.number(0, Long.MAX_VALUE);
       case "log" -> isLogged = parser.isOn();
@@ -108,6 +110,12 @@ final class Opening {
     given.add(verb);
   }
 
+  /// Leaves a count that is too large to [#setup], because its limit depends on later commands.
+  private static int count(CommandParser parser, TokenStream tokens) {
+    boolean isCount = tokens.peek().text().matches("[1-9]\\d{0,8}");
+    return parser.number(isCount ? Integer.MAX_VALUE : Story.MAX_NODES_IN_ROUNDS);
+  }
+
   private static InjectedBug bug(TokenStream tokens) {
     if (tokens.takeIf("early")) { // a hyphen is a token of its own
       tokens.expect("-");
@@ -119,15 +127,16 @@ final class Opening {
   }
 
   /// Returns the setup, with `highestNode` nodes unless the story says otherwise.
-  ClusterSettings setup(int highestNode) throws StoryException {
+  ///
+  /// @param chosen see [Lecture#parse(String, Rule)]
+  ClusterSettings setup(int highestNode, @Nullable Rule chosen) throws StoryException {
     if (!bug.appliesTo(Rule.PN, isLogged)) {
       throw StoryException.of("story.bug", bug.keyword(), isLogged ? "off" : "on")
           .orAtLine(lines.getOrDefault("bug", 0));
     }
     int size = nodes == null ? Math.max(highestNode, names.list().size()) : nodes;
     if (size > Story.maxNodes(gossip.hasRounds())) {
-      throw StoryException.of("story.nodes", size, Story.MAX_NODES, Story.MAX_NODES_IN_ROUNDS)
-          .orAtLine(lines.getOrDefault("nodes", 0));
+      throw tooMany(size, chosen == null ? rule : chosen).orAtLine(lines.getOrDefault("nodes", 0));
     }
     var refusal = ClusterSettings.gossipRefusal(gossip, Rule.PN, bug, consistency);
     if (refusal.isPresent()) {
@@ -142,6 +151,21 @@ final class Opening {
         .withGossipMode(gossip)
         .withManual(isManual)
         .withNames(names.list());
+  }
+
+  /// Advises gossip in rounds only if neither the rule nor the setup forbids it. The advice names
+  /// the rules that can follow it, because a story without a rule plays on the one in use.
+  private StoryException tooMany(int size, @Nullable Rule known) {
+    var played = known == null ? Rule.PN : known;
+    if (!played.supports(Feature.GOSSIP_ROUNDS)) {
+      var reason = ClusterSettings.nodesRefusal(played, size).orElseThrow();
+      return StoryException.of("story.nodes.rule", size, reason);
+    }
+    var rounds = GossipMode.of(GossipStyle.PUSH);
+    return gossip.hasRounds()
+            || ClusterSettings.gossipRefusal(rounds, played, bug, consistency).isPresent()
+        ? StoryException.of("story.nodes.setup", size, Story.maxNodes(gossip.hasRounds()))
+        : StoryException.of("story.nodes", size, Story.MAX_NODES, Story.MAX_NODES_IN_ROUNDS);
   }
 
   /// Returns the commands for what differs from the defaults.

@@ -3,6 +3,7 @@ package hearsay.story;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import java.util.ArrayList;
@@ -204,7 +205,8 @@ final class StoryBuilder {
     messages = new LookAhead(hasQuorums);
   }
 
-  Story story(@Nullable String title, int line, String text) throws StoryException {
+  Story story(@Nullable String title, int line, String text, @Nullable Rule chosen)
+      throws StoryException {
     if (isBlank() && title == null && mistakes.isEmpty()) {
       throw StoryException.of("story.empty");
     }
@@ -218,7 +220,7 @@ final class StoryBuilder {
         new Story(
             opening.rule(),
             opening.seed(),
-            opening.setup(highestNode),
+            opening.setup(highestNode, chosen),
             opening.consistency(),
             entries,
             sources,

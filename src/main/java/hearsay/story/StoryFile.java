@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TextFile;
+import hearsay.engine.crdt.Rule;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// A story in a text file, which may have any name.
 public final class StoryFile {
@@ -26,12 +28,17 @@ public final class StoryFile {
   /// @throws IOException with a user-facing message that names the file
   /// @throws StoryException naming the line and the command that is wrong, but not the file
   public static Lecture read(Path file) throws IOException, StoryException {
+    return read(file, null);
+  }
+
+  /// Like [#read(Path)]; see [Lecture#parse(String, Rule)] for `chosen`.
+  public static Lecture read(Path file, @Nullable Rule chosen) throws IOException, StoryException {
     var refusal = FileKind.STORY.refusal(file);
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
     try {
-      return Lecture.parse(TextFile.read(file, MAX_BYTES).validText(COMMENT));
+      return Lecture.parse(TextFile.read(file, MAX_BYTES).validText(COMMENT), chosen);
     } catch (IOException unreadable) {
       var why =
           StoryException.of("file.unreadable", file.toString(), AtomicFile.reason(unreadable));

@@ -3,6 +3,7 @@ package hearsay.story;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.spacetime.EventLabels;
@@ -149,10 +150,11 @@ final class StoryParser {
     return steps.isBlank();
   }
 
-  /// Ends the story; see [Prose] for the parameters.
-  Story story(@Nullable String title, int line, String text) throws StoryException {
+  /// Ends the story; see [Prose] and [Lecture#parse(String, Rule)] for the parameters.
+  Story story(@Nullable String title, int line, String text, @Nullable Rule chosen)
+      throws StoryException {
     closeStep();
-    return steps.story(title, line, text);
+    return steps.story(title, line, text, chosen);
   }
 
   /// Implements [CommandParser#parseSteps].

@@ -19,10 +19,12 @@ public final class StoryArgument {
   private StoryArgument() {}
 
   /// Reads a file, and prints its warnings on the standard error.
-  public static Lecture read(CommandSpec spec, Path file) {
+  ///
+  /// @param chosen the rule that the command line names, if any
+  public static Lecture read(CommandSpec spec, Path file, @Nullable Rule chosen) {
     InputFile.refuseNearMiss(spec, file);
     try {
-      return warned(spec, file + ": ", StoryFile.read(file));
+      return warned(spec, file + ": ", StoryFile.read(file, chosen));
     } catch (IOException unreadable) {
       throw Usage.lines(spec, String.valueOf(unreadable.getMessage()).lines().toList());
     } catch (StoryException wrong) {
@@ -31,8 +33,9 @@ public final class StoryArgument {
   }
 
   /// Like [#read], for a story that is written in the arguments.
-  public static Lecture parse(CommandSpec spec, String text) throws StoryException {
-    return warned(spec, "", Lecture.parse(text));
+  public static Lecture parse(CommandSpec spec, String text, @Nullable Rule chosen)
+      throws StoryException {
+    return warned(spec, "", Lecture.parse(text, chosen));
   }
 
   private static Lecture warned(CommandSpec spec, String place, Lecture lecture) {

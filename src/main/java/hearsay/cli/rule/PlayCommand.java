@@ -100,12 +100,18 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     if (words.isEmpty() == (file == null)) {
       throw RuleTexts.usage(spec, file == null ? "story.missing" : "story.twice");
     }
+    var chosen =
+        switch (named) {
+          case null -> delivery.isGiven() ? Rule.OPERATIONS_CAUSAL : null;
+          case NamedRule.BuiltIn(var rule) -> rule;
+          case NamedRule.Custom _ -> Rule.CUSTOM_COUNTER;
+        };
     try {
       return playAll(
           named,
           file == null
-              ? StoryArgument.parse(spec, String.join(" ", words))
-              : StoryArgument.read(spec, file));
+              ? StoryArgument.parse(spec, String.join(" ", words), chosen)
+              : StoryArgument.read(spec, file, chosen));
     } catch (StoryException e) {
       if (e.isIncompleteStep() && words.stream().allMatch(PlayCommand::mayBeUnquoted)) {
         throw Usage.lines(

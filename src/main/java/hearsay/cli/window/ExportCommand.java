@@ -156,7 +156,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   private void present(Path target) throws IOException {
-    var lecture = StoryArgument.read(spec, file);
+    var lecture = StoryArgument.read(spec, file, rule);
     try {
       var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
       createFolder();
@@ -276,7 +276,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   private Recording read() throws IOException {
     try {
       if (isStory()) {
-        var lecture = StoryArgument.read(spec, file);
+        var lecture = StoryArgument.read(spec, file, rule);
         var story = scene.choose(lecture);
         var part = scene.scenes(lecture).getLast();
         storyTitle =

@@ -185,7 +185,6 @@ public final class LabArguments {
 
   /// Validates the options, runs the window and returns the exit code.
   public int open(CommandSpec spec) throws IOException, InterruptedException {
-    Usage.checkRange(spec, "--nodes", 1, ClusterSettings.MAX_NODES, nodes);
     Usage.checkRange(spec, "--discovery-port", 1, MAX_PORT, discoveryPort);
     if (discoveryPort != null && discovery != null) {
       throw Usage.error(spec, "discovery.port");
@@ -210,13 +209,12 @@ public final class LabArguments {
     }
     var opening = opening(spec);
     checkGossip(spec, opening);
+    checkNodes(spec, namedRule(spec, opening));
     checkManual(spec, opening);
     if (ruleFile != null || program.command() != null) {
       return openRule(spec, opening);
     }
-    if (delivery.isGiven()) { // only one rule has an order, so it need not be named
-      rule = delivery.applyTo(spec, Objects.requireNonNullElse(rule, Rule.OPERATIONS_CAUSAL));
-    }
+    rule = optionsRule(spec);
     checkDataType(spec, opening);
     if (bug != InjectedBug.NONE && (!isPnCounter() || lesson != null)) {
       throw Usage.error(spec, "mistake.lesson");
@@ -254,7 +252,7 @@ public final class LabArguments {
 
   /// Reads the story to present. It has its own setup, but a rule on the command line wins.
   private void readStory(CommandSpec spec, Path file) throws IOException {
-    var read = StoryArgument.read(spec, file);
+    var read = StoryArgument.read(spec, file, optionsRule(spec));
     for (var option : SETUP_OPTIONS) {
       if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
         throw Usage.error(spec, "story.option", option);
@@ -307,10 +305,6 @@ public final class LabArguments {
         throw Usage.error(spec, "own.option", option.getKey(), named);
       }
     }
-    int maxNodes = Rule.CUSTOM_COUNTER.maxNodes();
-    if (nodes != null && nodes > maxNodes) {
-      throw Usage.error(spec, "own.nodes", maxNodes, nodes);
-    }
     var launcher = launcher(spec, opening, listenConfig(), null, null);
     return RuleWindow.open(program.source(ruleFile), launcher, windowSetup(spec));
   }
@@ -351,9 +345,16 @@ public final class LabArguments {
         throw Usage.error(spec, "rule.option", option.getKey(), chosen.keyword());
       }
     }
-    if (nodes != null && nodes > chosen.maxNodes()) {
-      throw Usage.error(spec, "rule.nodes", chosen.keyword(), chosen.maxNodes(), nodes);
+  }
+
+  /// Precedes the check of `--manual`, whose advice suits only a rule that allows more nodes.
+  private void checkNodes(CommandSpec spec, Rule chosen) {
+    if (nodes != null && nodes > chosen.maxNodes() && !chosen.isStateBasedCounter()) {
+      throw chosen.isCustom()
+          ? Usage.error(spec, "own.nodes", chosen.maxNodes(), nodes)
+          : Usage.error(spec, "rule.nodes", chosen.keyword(), chosen.maxNodes(), nodes);
     }
+    Usage.checkRange(spec, "--nodes", 1, chosen.maxNodes(), nodes);
   }
 
   /// The options that require a built-in state-based counter, and whether each was given.
@@ -385,20 +386,30 @@ public final class LabArguments {
       throw Usage.error(spec, "gossip.external", gossip.keyword());
     }
     var refusal =
-        ClusterSettings.gossipRefusal(GossipMode.of(gossip), namedRule(opening), bug, consistency);
+        ClusterSettings.gossipRefusal(
+            GossipMode.of(gossip), namedRule(spec, opening), bug, consistency);
     if (refusal.isPresent()) {
       throw Usage.error(spec, "gossip.unsuitable", gossip.keyword(), refusal.get());
     }
   }
 
-  /// Returns a rule with the features of the one that the options or the preset ask for.
-  private Rule namedRule(Opening opening) {
+  /// Returns a rule with the features of the one that the options ask for, if they do.
+  private @Nullable Rule optionsRule(CommandSpec spec) {
     if (ruleFile != null || program.command() != null) {
       return Rule.CUSTOM_COUNTER;
-    } else if (rule != null) {
-      return rule;
-    } else if (delivery.isGiven()) {
-      return Rule.OPERATIONS_CAUSAL;
+    }
+    return delivery.isGiven() // only one rule has an order, so it need not be named
+        ? delivery.applyTo(spec, Objects.requireNonNullElse(rule, Rule.OPERATIONS_CAUSAL))
+        : rule;
+  }
+
+  /// Returns the [#optionsRule], or else the rule of the lesson or the preset.
+  private Rule namedRule(CommandSpec spec, Opening opening) {
+    var chosen = optionsRule(spec);
+    if (chosen != null) {
+      return chosen;
+    } else if (opening.lesson() != null) {
+      return opening.lesson().lesson().setup().rule();
     }
     var preset = opening.look().preset();
     return preset == null ? Rule.PN : preset.start().cluster().rule();

@@ -171,7 +171,7 @@ public final class PracticeCommand implements Callable<Integer>, CommandFiles.Us
   private int story(Path file, @Nullable PracticeSheets sheets)
       throws IOException, InterruptedException {
     refuse("practice.story", "--seed", "--difficulty", "--count");
-    var story = scene.choose(StoryArgument.read(spec, file));
+    var story = scene.choose(StoryArgument.read(spec, file, null));
     Handout handout;
     try {
       handout =

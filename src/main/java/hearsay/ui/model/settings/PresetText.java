@@ -107,12 +107,10 @@ record PresetText(Map<String, Line> entries) {
       }
     }
 
-    int nodes() {
+    long nodes(Rule rule) {
       return Quantities.wholeNumber(value)
-          .filter(count -> count >= 1 && count <= ClusterSettings.MAX_NODES)
-          .orElseThrow(
-              () -> error("preset.number", "nodes", "1", "" + ClusterSettings.MAX_NODES, value))
-          .intValue();
+          .filter(count -> count >= 1)
+          .orElseThrow(() -> error("preset.number", "nodes", "1", "" + rule.maxNodes(), value));
     }
 
     /// Parses the message delay. A number without a unit means seconds.
@@ -195,7 +193,7 @@ record PresetText(Map<String, Line> entries) {
   private ClusterSettings cluster(ClusterSettings first) {
     var usual = first.switchedTo(rule(first.rule()));
     var rule = usual.rule();
-    var count = find("nodes").map(Line::nodes).orElse(usual.nodes());
+    long count = find("nodes").map(line -> line.nodes(rule)).orElse((long) usual.nodes());
     if (count > rule.maxNodes()) {
       throw unsupported(
           "nodes", TEXTS.get("preset.nodes", usual.rule().keyword(), rule.maxNodes()));
@@ -205,7 +203,7 @@ record PresetText(Map<String, Line> entries) {
       throw unsupported("log", TEXTS.get("preset.log", usual.rule().keyword()));
     }
     return usual
-        .withNodes(count)
+        .withNodes((int) count)
         .withTopology(word("topology", usual.topology()))
         .withHopNanos(find("hop").map(Line::hopNanos).orElse(usual.hopNanos()))
         .withGossipMode(gossip(rule))
