@@ -14,18 +14,18 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        runner: [ubuntu-24.04, windows-2025, macos-15]
+        runner: [ubuntu-26.04, windows-2025, macos-26, xcode-27] # xcode-27 runs macOS 27
         java: ['25']
         include:
-          - {runner: ubuntu-24.04, java: '26'}
-          - {runner: ubuntu-24.04, java: '27'}
+          - {runner: ubuntu-26.04, java: '26'}
+          - {runner: ubuntu-26.04, java: '27'}
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 40
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
           persist-credentials: false
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+      - uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
@@ -39,7 +39,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        runner: [ubuntu-24.04, windows-2025, macos-15]
+        runner: [ubuntu-26.04, windows-2025, macos-26, xcode-27] # xcode-27 runs macOS 27
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 25
     env:
@@ -50,7 +50,7 @@ jobs:
         with:
           path: ${{ env.FOLDER }}
           persist-credentials: false
-      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+      - uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
         with:
           distribution: temurin
           java-version: '25'
@@ -65,7 +65,7 @@ jobs:
         if: runner.os != 'Linux'
         working-directory: ${{ env.FOLDER }}
         run: java .ci/FirstDemo.java
-      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+      - uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         if: ${{ !cancelled() }}
         with:
           name: demo-${{ matrix.runner }}
