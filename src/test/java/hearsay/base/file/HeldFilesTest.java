@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 class HeldFilesTest {
   private static final String DONE = "done";
-  private static final IOException DENIED = new AccessDeniedException("a");
 
+  private final IOException denied = new AccessDeniedException("a");
   private int attempts;
 
   /// Returns the result or the exception of an operation that succeeds after these failures.
@@ -51,7 +51,7 @@ class HeldFilesTest {
   void onWindowsAnOperationSucceedsOnceTheFileIsReleased() {
     var inUse = new FileSystemException("a", "b", "used by another process");
 
-    assertThat(outcome(WINDOWS, List.of(DENIED, inUse, new DirectoryNotEmptyException("a"))))
+    assertThat(outcome(WINDOWS, List.of(denied, inUse, new DirectoryNotEmptyException("a"))))
         .isEqualTo(DONE);
     assertThat(attempts).isEqualTo(4);
   }
@@ -59,8 +59,8 @@ class HeldFilesTest {
   @Test
   @Tag("long")
   void aLastingFailureIsThrownAfterTheLastAttempt() {
-    assertThat(outcome(WINDOWS, Collections.nCopies(HeldFiles.MAX_ATTEMPTS, DENIED)))
-        .isSameAs(DENIED);
+    assertThat(outcome(WINDOWS, Collections.nCopies(HeldFiles.MAX_ATTEMPTS, denied)))
+        .isSameAs(denied);
     assertThat(attempts).isEqualTo(HeldFiles.MAX_ATTEMPTS);
   }
 
@@ -72,16 +72,16 @@ class HeldFilesTest {
                 new FileAlreadyExistsException("a"),
                 new IOException("disk full")))
         .allSatisfy(it -> assertThat(outcome(WINDOWS, List.of(it))).isSameAs(it));
-    assertThat(outcome(LINUX, List.of(DENIED))).isSameAs(DENIED);
-    assertThat(outcome(MAC, List.of(DENIED))).isSameAs(DENIED);
+    assertThat(outcome(LINUX, List.of(denied))).isSameAs(denied);
+    assertThat(outcome(MAC, List.of(denied))).isSameAs(denied);
   }
 
   @Test
   void anInterruptEndsTheWaitAndIsKept() {
     Thread.currentThread().interrupt();
-    var outcome = outcome(WINDOWS, List.of(DENIED));
+    var outcome = outcome(WINDOWS, List.of(denied));
 
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(outcome).isSameAs(DENIED);
+    assertThat(outcome).isSameAs(denied);
   }
 }
