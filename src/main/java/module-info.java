@@ -23,6 +23,7 @@ module hearsay {
   requires jdk.naming.dns;
   // Handles signals, and copies a Java rule's objects without running their constructors.
   requires jdk.unsupported;
+  requires org.apache.commons.compress;
   requires org.eclipse.jetty.server;
   // Needed at run time: the recording reader checks which record components are nullable.
   requires org.jspecify;

@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -38,12 +40,25 @@ public final class SubmissionFolder implements AutoCloseable {
   /// @param otherwise the problem of a file that neither accepts
   public record Wanted(Predicate<String> byName, Predicate<byte[]> byContent, String otherwise) {}
 
+  /// How a name was decoded, from the most to the least certain.
+  public enum NameEncoding {
+    /// The name is in ASCII, or comes from the file system or a zip file that states its encoding.
+    KNOWN,
+    UTF_8,
+    CODE_PAGE_437
+  }
+
   /// A submitted file, or a folder that was not searched or is empty.
   ///
   /// @param name the path as it was handed in, separated by slashes; a zip file may repeat a name
   /// @param content the file, among the files that were handed in beside it
   /// @param problem why it cannot be used; empty if `content` is a wanted file
-  public record Item(String name, Path content, String problem) {
+  /// @param encoding the least certain one among the names in the path
+  public record Item(String name, Path content, String problem, NameEncoding encoding) {
+    public Item(String name, Path content, String problem) {
+      this(name, content, problem, NameEncoding.KNOWN);
+    }
+
     /// Whether it is hidden or [generated][#isGenerated].
     public boolean isHidden() {
       return SubmissionFolder.isHidden(lastName());
@@ -82,6 +97,15 @@ public final class SubmissionFolder implements AutoCloseable {
     return HIDDEN.matcher(lastName).matches() || GENERATED.matcher(lastName).matches();
   }
 
+  /// Returns a remark if a zip file does not state the encoding of one of these files' names.
+  public static Optional<String> encodingRemark(List<Item> files) {
+    return files.stream()
+        .filter(it -> it.encoding() != NameEncoding.KNOWN)
+        .max(Comparator.comparing(Item::encoding))
+        .map(it ->
+            TEXTS.get(it.encoding() == NameEncoding.UTF_8 ? "zip.utf8" : "zip.437", it.name()));
+  }
+
   /// Returns all files, sorted by name. The limits apply to all calls together.
   ///
   /// @throws IOException with a message for the user, if the root is unreadable or exceeds a limit
@@ -93,7 +117,7 @@ public final class SubmissionFolder implements AutoCloseable {
     var single = new Item(String.valueOf(root.getFileName()), root, "");
     try {
       if (Files.isDirectory(root) || (isZip(single.name()) && !hasWantedContent(single))) {
-        open("", root, 0);
+        open("", single, 0);
       } else {
         add(single, 0);
       }
@@ -111,14 +135,16 @@ public final class SubmissionFolder implements AutoCloseable {
     return visited > MAX_FILES || zips.isOverLimit();
   }
 
-  private void open(String prefix, Path container, int depth) throws IOException {
+  private void open(String prefix, Item parent, int depth) throws IOException {
     if (depth > MAX_DEPTH) {
       throw new IOException(TEXTS.get("submissions.too_deep", MAX_DEPTH));
     }
+    var container = parent.content();
     var folder = Files.isDirectory(container) ? container : zips.unpack(container);
     for (var child : zips.contains(folder) ? zips.children(folder) : children(folder)) {
       if (!isOverLimit()) {
-        add(new Item(prefix + child.name(), child.content(), child.problem()), depth);
+        var encoding = Collections.max(List.of(parent.encoding(), child.encoding()));
+        add(new Item(prefix + child.name(), child.content(), child.problem(), encoding), depth);
       }
     }
   }
@@ -144,7 +170,7 @@ public final class SubmissionFolder implements AutoCloseable {
       try {
         checkSearchable(item.content(), depth);
         int before = items.size();
-        open(item.name() + "/", item.content(), depth + 1);
+        open(item.name() + "/", item, depth + 1);
         if (items.size() > before) {
           return;
         }
@@ -155,7 +181,7 @@ public final class SubmissionFolder implements AutoCloseable {
     } else if (problem.isEmpty() && !(isFile && wanted.byName().test(item.name()))) {
       problem = wanted.otherwise();
     }
-    items.add(new Item(item.name(), item.content(), problem));
+    items.add(new Item(item.name(), item.content(), problem, item.encoding()));
   }
 
   /// A link to a folder is followed only at the top, where the teacher made it.

@@ -17,7 +17,9 @@ record SubmittedName(String text, boolean isFolder) {
 
   /// Words for the work itself, which any student may use.
   private static final Pattern WORK =
-      Pattern.compile("pn|counter|cart|rule|crdt|answers?|solution|homework|copy|hearsay|progress");
+      Pattern.compile(
+          "pn|counter|cart|rule|crdt|answers?|solution|homework|copy|hearsay|progress"
+              + "|hw|lab|sheet|exercise|assignment");
 
   /// Words for what comes with the work, or with the download of a class's work.
   private static final Pattern EXTRA =
@@ -36,11 +38,11 @@ record SubmittedName(String text, boolean isFolder) {
     return isPlainFolder() ? text : EXTENSIONS.matcher(text).replaceFirst("");
   }
 
-  private boolean isPlainFolder() {
+  boolean isPlainFolder() {
     return isFolder && !SubmissionFolder.isZip(text);
   }
 
-  /// Whether a learning platform has named the submitter. Only Moodle names folders.
+  /// Whether it has the form of a learning platform's name. A folder needs Moodle's keyword.
   boolean isUpload() {
     var prefix = Upload.of(stem()).prefix();
     return isPlainFolder() ? prefix.contains("assignsubmission") : !prefix.isEmpty();
@@ -64,6 +66,16 @@ record SubmittedName(String text, boolean isFolder) {
   /// Whether it has only words that anyone might use.
   boolean isAnonymous() {
     return ownWords().isEmpty();
+  }
+
+  /// Whether a part of a name has only numbers and words that anyone might use, as `hw1` does.
+  static boolean isForAnyone(String part) {
+    return new SubmittedName(part.replaceAll("\\d", " "), true).isAnonymous();
+  }
+
+  /// Returns the words that could be a person's name, which excludes numbers and codes.
+  String personalWords() {
+    return String.join(" ", ownWords().stream().filter(it -> it.matches("\\D{2,}")).toList());
   }
 
   /// Whether it is no student's work by itself, like `README.md`, `tests` or `marks.csv`.

@@ -1,10 +1,13 @@
 package hearsay.base.file;
 
 import hearsay.base.file.SubmissionFolder.Item;
+import hearsay.base.file.SubmissionFolder.NameEncoding;
+import hearsay.base.text.PersonNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,9 +27,25 @@ public final class Submitters {
   /// @param path the path of the student's first file, folder or archive
   /// @param name its last name, without extensions
   /// @param hasWork whether one of the files can be marked
-  public record Submitter(String path, String name, List<Item> files, boolean hasWork) {
+  /// @param stated who a learning platform says it is
+  public record Submitter(
+      String path,
+      String name,
+      List<Item> files,
+      boolean hasWork,
+      Optional<StatedSubmitter> stated) {
     public Submitter {
       files = List.copyOf(files);
+    }
+
+    /// Whether this is a folder or archive that somebody named by hand, and not after `student`.
+    public boolean isFolderOfAnother(String student) {
+      var owner = new SubmittedName(name, true).personalWords();
+      return stated.isEmpty()
+          && files.getFirst().name().startsWith(path + "/")
+          && !owner.isEmpty()
+          && !PersonNames.areCompatible(owner, student)
+          && !PersonNames.areCompatible(name, student);
     }
 
     /// Lists the first few files, each with what `problem` says about it.
@@ -40,13 +59,20 @@ public final class Submitters {
   }
 
   /// A file or folder, with all the files at or below it.
-  private record Entry(String parent, SubmittedName name, List<Item> files) {
+  private record Entry(
+      String parent, SubmittedName name, List<Item> files, Optional<StatedSubmitter> stated) {
     String path() {
       return parent + name.text();
     }
 
     List<Entry> children() {
       return entries(path() + "/", files);
+    }
+
+    /// Returns the characters outside ASCII if they may be garbled. Any of them may be a letter.
+    String garbled() {
+      boolean isGarbled = files.getFirst().encoding() == NameEncoding.CODE_PAGE_437;
+      return isGarbled ? name.text().replaceAll("\\p{ASCII}", "") : "";
     }
   }
 
@@ -75,8 +101,12 @@ public final class Submitters {
           .computeIfAbsent(new SubmittedName(parts[0], parts.length > 1), _ -> new ArrayList<>())
           .add(file);
     }
+    var visible = byName.keySet().stream().filter(it -> !SubmissionFolder.isHidden(it.text()));
+    var stated = StatedSubmitter.among(parent, visible.toList());
     return byName.entrySet().stream()
-        .map(it -> new Entry(parent, it.getKey(), it.getValue()))
+        .map(it ->
+            new Entry(
+                parent, it.getKey(), it.getValue(), Optional.ofNullable(stated.get(it.getKey()))))
         .toList();
   }
 
@@ -90,23 +120,19 @@ public final class Submitters {
     // Names such as hw_1_2026_anna.py look like Canvas's, but would all have the same submitter.
     boolean isOnePrefix =
         entries.stream()
+                .filter(it -> it.stated().isEmpty())
                 .map(Entry::name)
                 .filter(SubmittedName::isUpload)
                 .map(SubmittedName::owner)
                 .distinct()
                 .count()
             == 1;
-    var byOwner = new LinkedHashMap<String, List<Entry>>();
+    var byOwner = new LinkedHashMap<Object, List<Entry>>();
     for (var entry : entries) {
       if (holdsStudents(entry, entries, areGroups)) {
         addClass(entry.children());
       } else {
-        var name = entry.name();
-        byOwner
-            .computeIfAbsent(
-                isOnePrefix && name.isNumbered() ? name.ownerByWords() : name.owner(),
-                _ -> new ArrayList<>())
-            .add(entry);
+        byOwner.computeIfAbsent(owner(entry, isOnePrefix), _ -> new ArrayList<>()).add(entry);
       }
     }
     for (var own : byOwner.values()) {
@@ -114,6 +140,7 @@ public final class Submitters {
       if (own.stream()
           .allMatch(it ->
               it.name().isFolder()
+                  && it.stated().isEmpty()
                   && !it.name().isUpload()
                   && !SubmissionFolder.isZip(it.path()))) {
         own.forEach(it -> add(List.of(it)));
@@ -123,11 +150,26 @@ public final class Submitters {
     }
   }
 
+  /// Returns a key that the entries of one student share.
+  private static Object owner(Entry entry, boolean isOnePrefix) {
+    if (entry.stated().isPresent()) {
+      return entry.stated().get();
+    }
+    var name = entry.name();
+    return (isOnePrefix && name.isNumbered() ? name.ownerByWords() : name.owner())
+        + entry.garbled();
+  }
+
   private void add(List<Entry> own) {
     var first = own.getFirst();
     var files = own.stream().flatMap(it -> it.files().stream()).toList();
     found.add(
-        new Submitter(first.path(), first.name().stem(), files, files.stream().anyMatch(isWork)));
+        new Submitter(
+            first.path(),
+            first.name().stem(),
+            files,
+            files.stream().anyMatch(isWork),
+            first.stated()));
   }
 
   /// Whether the only work lies in `src`, or has a name such as `counter.py` and no other name
@@ -152,16 +194,29 @@ public final class Submitters {
     }
     var children = entry.children();
 
-    if (entry.name().isUpload()
+    if (entry.stated().isPresent()
+        || entry.name().isUpload()
         || children.stream().allMatch(it -> it.name().isExtra() && !hasWork(it))) {
       return false;
     }
     var uploads = children.stream().map(Entry::name).filter(SubmittedName::isUpload);
     return siblings.size() == 1
+        || holdsDownload(entry)
         || uploads.map(SubmittedName::owner).distinct().count() > 1
         || (areGroups && looksLikeGroup(entry))
         || (children.stream().filter(Submitters::isPersonalFolder).count() > 1
             && (areGroups || siblings.stream().filter(it -> it.name().isFolder()).count() == 1));
+  }
+
+  /// Whether a platform states the submitter of everything in a folder, or of several things.
+  private boolean holdsDownload(Entry folder) {
+    var parts =
+        folder.children().stream().filter(it -> hasWork(it) || !it.name().isExtra()).toList();
+    long stated =
+        parts.stream()
+            .filter(it -> it.stated().isPresent() || (it.name().isFolder() && holdsDownload(it)))
+            .count();
+    return stated > 1 || (stated == 1 && parts.size() == 1);
   }
 
   /// One student's folder can look like a group too. So most of the folders must, and unlike the

@@ -9,21 +9,22 @@ import hearsay.base.file.SubmissionFolder.Item;
 import hearsay.base.file.SubmissionFolder.Wanted;
 import hearsay.base.text.Texts;
 import java.io.IOException;
-import java.nio.charset.Charset;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /// Zip files in temporary folders. Files keep their places and names, so that a rule finds its
 /// helper modules. A name that is unsafe or taken is replaced on disk only: no entry can leave its
@@ -74,57 +75,54 @@ final class UnpackedZips implements AutoCloseable {
 
   /// Returns the folder that holds the archive's entries.
   Path unpack(Path archive) throws IOException {
-    try (var zip = open(archive)) {
+    try (var channel = Files.newByteChannel(archive);
+        var zip = open(archive, channel)) {
       var root = TemporaryFolders.create("submissions");
       deletions.add(new ExitAction(() -> TemporaryFolders.delete(root)));
       listings.put(root, new ArrayList<>());
       var environments =
-          zip.stream()
-              .map(UnpackedZips::nameOf)
+          Collections.list(zip.getEntries()).stream()
+              .map(entry -> ZipName.of(entry).path())
               .filter(name -> name.endsWith("/" + ENVIRONMENT_MARKER))
               .map(name -> name.substring(0, name.lastIndexOf('/') + 1))
               .collect(toSet());
       var folders = new HashMap<>(Map.of("", new Item("", root, "")));
-      for (var all = zip.entries(); all.hasMoreElements() && !isOverLimit(); ) {
+      for (var all = zip.getEntries(); all.hasMoreElements() && !isOverLimit(); ) {
         var entry = all.nextElement();
-        var name = nameOf(entry);
+        var name = ZipName.of(entry);
         var folder = folderOf(name, folders, environments);
-        if (folder.problem().isEmpty() && !name.endsWith("/")) {
-          addFile(folder.content(), name.substring(name.lastIndexOf('/') + 1), zip, entry);
+        if (folder.problem().isEmpty() && !name.path().endsWith("/")) {
+          addFile(folder.content(), name, zip, entry);
         }
       }
       return root;
     }
   }
 
-  /// Windows writes names in its DOS code page. 857 has both the German and the Turkish letters.
-  private static ZipFile open(Path archive) throws IOException {
-    for (var charset : List.of("UTF-8", "IBM857")) {
-      try {
-        return new ZipFile(archive.toFile(), Charset.forName(charset));
-      } catch (ZipException _) {
-        // Try the next encoding.
-      }
+  /// Commons Compress takes damage in an archive's directory for its end, and would drop the other
+  /// entries silently. The JDK refuses such an archive, and encryption and unusual compression too.
+  private static ZipFile open(Path archive, SeekableByteChannel channel) throws IOException {
+    new java.util.zip.ZipFile(archive.toFile(), ZipName.CODE_PAGE_437).close();
+    try {
+      return ZipFile.builder().setSeekableByteChannel(channel).get();
+    } catch (IOException | IllegalArgumentException e) {
+      throw (ZipException) new ZipException(e.getMessage()).initCause(e);
     }
-    return new ZipFile(archive.toFile(), Charset.forName("IBM437"));
-  }
-
-  private static String nameOf(ZipEntry entry) {
-    return entry.getName().replace('\\', '/');
   }
 
   /// Creates the folders above an entry, and returns the last one or the first that has a problem.
-  private Item folderOf(String entry, Map<String, Item> folders, Set<String> environments)
+  private Item folderOf(ZipName entry, Map<String, Item> folders, Set<String> environments)
       throws IOException {
     var folder = Objects.requireNonNull(folders.get(""));
-    var names = entry.split("/", SubmissionFolder.MAX_DEPTH + 2);
+    var names = entry.path().split("/", SubmissionFolder.MAX_DEPTH + 2);
     var path = "";
     for (int i = 0; i < names.length - 1 && folder.problem().isEmpty(); i++) {
       path += names[i] + "/";
       var known = folders.get(path);
       if (known == null) {
         var place = Files.createDirectory(freePlace(folder.content(), names[i]));
-        known = new Item(names[i], place, folderProblem(names[i], i, environments.contains(path)));
+        var problem = folderProblem(names[i], i, environments.contains(path));
+        known = new Item(names[i], place, problem, entry.encodingOf(names[i]));
         folders.put(path, known);
         listings.put(place, new ArrayList<>());
         children(folder.content()).add(known);
@@ -144,7 +142,8 @@ final class UnpackedZips implements AutoCloseable {
     return SubmissionFolder.isHidden(name) ? TEXTS.get("submissions.hidden") : "";
   }
 
-  private void addFile(Path folder, String name, ZipFile zip, ZipEntry entry) {
+  private void addFile(Path folder, ZipName zipName, ZipFile zip, ZipArchiveEntry entry) {
+    var name = zipName.path().substring(zipName.path().lastIndexOf('/') + 1);
     var place = freePlace(folder, name);
     var problem = "";
     try (var in = zip.getInputStream(entry)) {
@@ -168,7 +167,8 @@ final class UnpackedZips implements AutoCloseable {
     } catch (IOException e) {
       problem = reason(e);
     }
-    children(folder).add(new Item(name, problem.isEmpty() ? place : numbered(folder, ""), problem));
+    var content = problem.isEmpty() ? place : numbered(folder, "");
+    children(folder).add(new Item(name, content, problem, zipName.encodingOf(name)));
   }
 
   /// Counts an entry, and returns a path for it directly inside `folder` that does not exist yet.

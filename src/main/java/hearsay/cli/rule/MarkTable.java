@@ -31,7 +31,7 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
               : words.stream()
                   .flatMap(word -> folder.work(word, words.size() > 1).stream())
                   .toList();
-      int exitCode = print(work, table);
+      int exitCode = print(work, folder, table);
       if (work.stream().noneMatch(NamedRule.class::isInstance)) {
         throw RuleTexts.usage(spec, "table.empty", String.join(", ", words));
       }
@@ -39,7 +39,8 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
     }
   }
 
-  private int print(List<MarkedWork> rules, MarksWriter table) throws InterruptedException {
+  private int print(List<MarkedWork> rules, RuleFolder folder, MarksWriter table)
+      throws InterruptedException {
     var progress = new ProgressLine(spec.commandLine().getErr());
     int exitCode = ExitCode.OK;
     for (int i = 0; i < rules.size(); i++) {
@@ -53,9 +54,10 @@ record MarkTable(CommandSpec spec, RuleCheck check, boolean isJson, @Nullable Pa
         RuleTexts.warn(spec, fault.getLocalizedMessage());
         return ExitCode.USAGE;
       }
-      table.add(OutcomeData.cells(rule.name(), checked));
+      table.add(OutcomeData.cells(rule.name(), checked, folder.remark(rule)));
       if (isJson) {
         var json = OutcomeData.json(rule.name(), checked).put("file", rule.name());
+        folder.remark(rule).ifPresent(remark -> json.put("remark", remark));
         ConsoleWriter.printJson(spec.commandLine().getOut(), json);
       }
       if (!(outcome instanceof CheckOutcome.Passed)) {

@@ -28,7 +28,7 @@ final class OutcomeData {
 
   private OutcomeData() {}
 
-  static List<String> cells(String name, NamedRule.Checked checked) {
+  static List<String> cells(String name, NamedRule.Checked checked, Optional<String> remark) {
     var outcome = checked.outcome();
     var verdict =
         switch (outcome) {
@@ -45,7 +45,8 @@ final class OutcomeData {
         CommandTexts.withAsciiQuotes(
             outcome.summary(name)
                 + (outcome instanceof CheckByHand it ? " " + it.hint().text() : "")
-                + checked.chosen().map(it -> " (" + it.text() + ")").orElse(""));
+                + checked.chosen().map(it -> " (" + it.text() + ")").orElse("")
+                + remark.map(it -> " (" + it + ")").orElse(""));
     var witness = outcome instanceof Broken it ? it.witness().story().toString() : "";
     return Stream.of(Stream.of(name), verdict, Stream.of(story, message, witness))
         .flatMap(cells -> cells)

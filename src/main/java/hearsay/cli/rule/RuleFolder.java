@@ -7,6 +7,7 @@ import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.SubmissionFolder.Item;
 import hearsay.base.file.Submitters;
 import hearsay.base.file.Submitters.Submitter;
+import hearsay.base.text.PersonNames;
 import hearsay.cli.option.PathConverter;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.rule.HelperFiles.Helper;
@@ -21,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -38,6 +41,8 @@ final class RuleFolder implements AutoCloseable {
   private final SubmissionFolder submissions =
       new SubmissionFolder(
           new SubmissionFolder.Wanted(_ -> true, _ -> false, RuleTexts.get("table.type")));
+
+  private final Map<String, String> remarks = new HashMap<>();
 
   RuleFolder(CommandSpec spec, ProgramOptions program) {
     this.spec = spec;
@@ -80,6 +85,19 @@ final class RuleFolder implements AutoCloseable {
         : work;
   }
 
+  /// Returns the doubt about the name of a row that [#work] has returned, if there is any.
+  Optional<String> remark(MarkedWork work) {
+    return Optional.ofNullable(remarks.get(work.name()));
+  }
+
+  private void noteEncoding(MarkedWork work, List<Item> files) {
+    SubmissionFolder.encodingRemark(files)
+        .ifPresent(remark -> {
+          remarks.put(work.name(), remark);
+          RuleTexts.warn(spec, remark);
+        });
+  }
+
   private List<MarkedWork> work(Path root, List<Item> items, boolean isOneOfMany) {
     var realNames = realNames(items);
     var helpers =
@@ -93,6 +111,7 @@ final class RuleFolder implements AutoCloseable {
       var name = name(root, item.name());
       var source = program.source(item.content()).withRealNames(realNames);
       work.add(new NamedRule.Custom(name, source, List.of(name)));
+      noteEncoding(work.getLast(), List.of(item));
     }
     boolean isOneStudent =
         isOneOfMany
@@ -104,6 +123,7 @@ final class RuleFolder implements AutoCloseable {
     for (var student :
         isOneStudent ? List.<Submitter>of() : studentsWithoutRule(items, isRule, helpers)) {
       work.add(withoutRule(root, student, helpers));
+      noteEncoding(work.getLast(), student.files());
       explained.addAll(student.files().size() == 1 ? student.files() : List.of());
     }
     for (var item : items) {
@@ -114,7 +134,7 @@ final class RuleFolder implements AutoCloseable {
             spec, RuleTexts.get("table.skipped", name(root, item.name()), reason(item, helpers)));
       }
     }
-    work.sort(Comparator.comparing(MarkedWork::name));
+    work.sort(Comparator.comparing(MarkedWork::name, PersonNames.order()));
     return work;
   }
 

@@ -1,21 +1,31 @@
 package hearsay.base.file;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import hearsay.base.file.SubmissionFolder.Item;
+import hearsay.base.file.SubmissionFolder.NameEncoding;
 import hearsay.base.text.Texts;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SubmissionFolderTest {
   private static final Texts TEXTS = Texts.of(SubmissionFolder.class);
@@ -52,6 +62,55 @@ class SubmissionFolderTest {
     }
     folder.close();
     assertThat(root).doesNotExist();
+  }
+
+  /// The Unicode path field holds the name, and the checksum of the bytes of `fieldFor`.
+  @ParameterizedTest
+  @CsvSource({
+    "Łucja.py, IBM852, Łucja.py, Łucja.py, KNOWN",
+    "Łucja.py, IBM852, older.py, ¥ucja.py, CODE_PAGE_437",
+    "Jörg/a.py, IBM437, , Jörg/a.py, CODE_PAGE_437",
+    "Çağrı.py, IBM857, , Çaºrì.py, CODE_PAGE_437",
+    "Łucja/a.py, UTF-8, , Łucja/a.py, UTF_8",
+    "anna.py, IBM437, , anna.py, KNOWN"
+  })
+  void namesAreReadByTheRulesOfTheFormat(
+      String name,
+      Charset charset,
+      @Nullable String fieldFor,
+      String expected,
+      NameEncoding encoding)
+      throws IOException {
+    var entry = Zips.unstated(name, charset);
+    if (fieldFor != null) {
+      var checksum = new CRC32();
+      checksum.update(fieldFor.getBytes(charset));
+      var text = name.getBytes(UTF_8);
+      var field = ByteBuffer.allocate(9 + text.length).order(ByteOrder.LITTLE_ENDIAN);
+      field.putShort((short) 0x7075).putShort((short) (5 + text.length)).put((byte) 1);
+      entry.setExtra(field.putInt((int) checksum.getValue()).put(text).array());
+    }
+
+    assertThat(folder.list(Zips.write(directory.resolve("all.zip"), List.of(entry))))
+        .extracting(Item::name, Item::encoding)
+        .containsExactly(tuple(expected, encoding));
+  }
+
+  @Test
+  void nameWithTheUtf8FlagGetsNoRemark() throws IOException {
+    assertThat(SubmissionFolder.encodingRemark(folder.list(zip("Łucja/ü.py", "")))).isEmpty();
+  }
+
+  /// Changes the signature, the flags or the method of the last entry in the archive's directory.
+  @ParameterizedTest
+  @CsvSource({"0, 0", "8, 1", "10, 95"})
+  void damagedEncryptedOrUnusualArchiveIsRefused(int offset, byte value) throws IOException {
+    var zip = zip("a.py", "first", "b.py", "second");
+    var bytes = Files.readAllBytes(zip);
+    bytes[new String(bytes, ISO_8859_1).lastIndexOf("PK\1\2") + offset] = value;
+    Files.write(zip, bytes);
+
+    assertThatThrownBy(() -> folder.list(zip)).hasMessageEndingWith(TEXTS.get("zip.broken"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import hearsay.base.file.SubmissionFolder.Item;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -54,5 +55,44 @@ class SubmittersTest {
                 .map(Submitters.Submitter::path)
                 .collect(Collectors.joining(" ")))
         .isEqualTo(expected);
+  }
+
+  /// A dash is a student whom no platform states.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Al Bo_1_assignsubmission_file/a.txt;Al Bo_1_assignsubmission_onlinetext/b.html | Al Bo
+          Al_1_assignsubmission_file_a.txt;Al_2_assignsubmission_file_a.txt    | Al;Al
+          g1/Al_1_assignsubmission_file/a.txt;g2/Team B_2_assignsubmission_file_/a.txt | Al;Team B
+          Participant_7_assignsubmission_file/a.txt                            | Participant 7
+          Al_1_assignsubmission_file/bo_107_9001_a.txt                         | Al
+          hazelben_107_9001_2026_a.txt                                         | hazelben
+          al_LATE_1_901_a.txt;al_1_902_b.zip/b.txt;team_1_2_903_a.txt          | al;team_1
+          leeal_107_9001_a.txt;leeal_108_9002_a.txt                            | leeal;leeal
+          al_101_9001_a.txt;bo_102_9002_a.txt;hw_1_2026_cy.txt;hw_1_2026_di.txt | al;bo;-;-
+          hw_1_2026_anna.txt                                                   | -
+          cs_101_2026_anna.txt                                                 | -
+          blatt_3_4711_anna.txt                                                | -
+          hw1_123_4711_anna.txt                                                | -
+          cs_101_4711_anna.txt;cs_101_4712_ben.txt                             | -;-
+          al_3_4711_a.txt;bo_3_4712_a.txt                                      | -;-
+          al_3_101_a.txt;bo_4_101_a.txt                                        | -;-
+          anna_2026_01_15_a.txt;20260115_1030_ben.txt                          | -;-
+          HW_1_al_attempt_2026-03-01-10-30-00_a.txt;HW_1_al_attempt_2026-03-02-10-30-00.txt | al
+          H_a_bo_attempt_2026-03-01-10-30-00_a.txt;H_cy_attempt_2026-03-01-10-30-00_a.txt | a_bo;cy
+          my_own_work_2026-03-01-10-30-00.txt                                  | -
+          Hazel_Ben_bh_107/a.txt;van Ivy_Ida_u12_108/a.txt                     | Ben Hazel;Ida van Ivy
+          x/Team 1/Hazel_Ben_bh_107/a.txt;x/Team 2/Ivy_Ida_ii_108/a.txt        | Ben Hazel;Ida Ivy
+          Intro_To_DS_101/al.txt;Intro_To_DS_101/bo.txt                        | -;-
+          Lee_Anna_hw_1/a.txt;Hazel_Ben_hw_1/a.txt                             | -;-
+          """)
+  void findsWhomThePlatformStates(String layout, String expected) {
+    var items = Stream.of(layout.split(";", -1)).map(it -> new Item(it, Path.of(""), "")).toList();
+
+    assertThat(Submitters.of(items, _ -> true))
+        .map(it -> it.stated().map(StatedSubmitter::name).orElse("-"))
+        .containsExactly(expected.split(";", -1));
   }
 }

@@ -1,11 +1,14 @@
 package hearsay.base.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -22,5 +25,20 @@ public final class Zips {
       }
     }
     return file;
+  }
+
+  /// Writes an archive of empty files, and sets no UTF-8 flag.
+  public static Path write(Path file, List<ZipEntry> entries) throws IOException {
+    try (var zip = new ZipOutputStream(Files.newOutputStream(file), ISO_8859_1)) {
+      for (var entry : entries) {
+        zip.putNextEntry(entry);
+      }
+    }
+    return file;
+  }
+
+  /// Returns an entry for [#write(Path, List)] whose name has the bytes of any encoding.
+  public static ZipEntry unstated(String name, Charset charset) {
+    return new ZipEntry(new String(name.getBytes(charset), ISO_8859_1));
   }
 }

@@ -4,7 +4,9 @@ import static hearsay.verify.rule.check.PythonRules.PN_COUNTER;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.Zips;
+import hearsay.base.text.Texts;
 import hearsay.cli.RootCommand;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.verify.rule.check.PythonRules;
@@ -12,6 +14,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,6 +202,25 @@ class RuleFolderTest {
         .satisfiesExactly(
             row -> assertThat(row).contains("_7_assignsubmission_file_rule.py,counter,broken,"),
             row -> assertThat(row).contains(",not-loaded,", "'shown'").doesNotContain("entry#"));
+  }
+
+  @Test
+  void rowsAreSortedAsAClassListAndRemarkOnAnUnstatedEncoding() throws IOException {
+    var names = Stream.of("Zoe.pdf", "Özil.pdf", "cem.pdf");
+    var entries = names.map(it -> Zips.unstated(it, StandardCharsets.UTF_8)).toList();
+    var zip = Zips.write(directory.resolve("all.zip"), entries);
+    var out = new StringWriter();
+
+    RootCommand.execute(
+        new PrintWriter(out, true), new PrintWriter(err, true), "rule", "check", zip.toString());
+
+    var remark = Texts.of(SubmissionFolder.class).get("zip.utf8", "Özil.pdf");
+    assertThat(out.toString().lines().skip(1))
+        .satisfiesExactly(
+            row -> assertThat(row).contains("cem.pdf"),
+            row -> assertThat(row).contains(remark),
+            row -> assertThat(row).contains("Zoe.pdf"));
+    assertThat(err.toString()).contains(remark);
   }
 
   private List<String> rules(Path root) {

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /// One student's row in the marks table.
-public record Grade(String student, List<Criterion> criteria) {
+///
+/// @param remarks what the teacher should know about the student's name, or an empty string
+public record Grade(String student, List<Criterion> criteria, String remarks) {
   private static final Texts TEXTS = Texts.of(Grade.class);
 
   /// The names of the [#cells].
   public static final List<String> COLUMNS =
-      List.of("student", "summary", "all", "failed", "lacking");
+      List.of("student", "summary", "all", "failed", "lacking", "remarks");
 
   public Grade {
     criteria = List.copyOf(criteria);
@@ -71,7 +73,7 @@ public record Grade(String student, List<Criterion> criteria) {
             .map(each -> each.name() + ": " + each.comment())
             .collect(joining("; "));
     var failed = names(each -> !each.isMet() && !each.needsCheck());
-    return List.of(student, summary, names(_ -> true), failed, comment);
+    return List.of(student, summary, names(_ -> true), failed, comment, remarks);
   }
 
   private String names(Predicate<Criterion> filter) {

@@ -11,10 +11,8 @@ import hearsay.teach.lesson.grade.Submission.Content;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
 
 /// The grader for a folder or zip archive of answers, progress files and recordings. Each file is
 /// checked against its student's variant of the lesson, and unclear cases are marked "check by
@@ -67,28 +65,21 @@ public final class Homework implements AutoCloseable {
     var grader = grader(topic);
     try (var folder = new SubmissionFolder(Submission.wanted())) {
       var items = folder.list(source);
-      var unrelated = new MissingAnswers();
       var candidates = grader.candidates();
-      var read = unrelated.sift(items, item -> Submission.read(item, candidates), warnings::add);
-      var files = List.copyOf(read.values());
-      var ungraded = unrelated.rows(items, files);
-      if (files.isEmpty() && !ungraded.isEmpty()) {
-        hasFoundNothing = true;
-        warnings.add(TEXTS.get("nothing", source));
-        return ungraded;
-      }
-      if (files.isEmpty()) {
+      var list = new ClassList(items, item -> Submission.read(item, candidates), warnings::add);
+      var students = list.byFile();
+      if (students.isEmpty()) {
         throw new IOException(TEXTS.get("nothing", source));
       }
-      var students = ClassList.of(files);
       students.forEach(student -> startRuns(student, grader));
       var grades = students.stream().map(student -> grade(student, grader)).toList();
-      if (failures.size() == files.size()) {
+      if (list.work().isEmpty()) {
+        hasFoundNothing = true;
+        warnings.add(TEXTS.get("nothing", source));
+      } else if (failures.size() == list.work().size()) {
         throw new IOException(failures.getFirst());
       }
-      return Stream.concat(grades.stream(), ungraded.stream())
-          .sorted(Comparator.comparing(Grade::student))
-          .toList();
+      return grades;
     }
   }
 
@@ -124,6 +115,14 @@ public final class Homework implements AutoCloseable {
   }
 
   private Grade grade(ClassList.Member student, LessonGrader grader) {
+    var remarks = String.join("; ", student.remarks());
+    if (!remarks.isEmpty()) {
+      warnings.add(student.name() + ": " + remarks);
+    }
+    if (student.files().isEmpty()) {
+      return new Grade(
+          student.name(), List.of(Criterion.byHand("file", student.problem())), remarks);
+    }
     var criteria = new LinkedHashMap<String, Criterion>();
     for (var file : student.files()) {
       for (var each : gradeFile(file, student.seed(file), grader)) {
@@ -134,13 +133,10 @@ public final class Homework implements AutoCloseable {
       var paths = student.files().stream().map(Submission::path).collect(joining(", "));
       warnings.add(TEXTS.get("files.combined", student.name(), paths));
     }
-    if (student.hasNamesake()) {
-      warnings.add(TEXTS.get("name.shared", student.name()));
-    }
     criteria.values().stream()
         .filter(Criterion::needsCheck)
         .forEach(each -> warnings.add(student.name() + ", " + each.name() + ": " + each.comment()));
-    return new Grade(student.name(), List.copyOf(criteria.values()));
+    return new Grade(student.name(), List.copyOf(criteria.values()), remarks);
   }
 
   private List<Criterion> gradeFile(Submission file, SeedReadings seeds, LessonGrader grader) {

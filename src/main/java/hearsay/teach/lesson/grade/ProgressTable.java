@@ -1,12 +1,8 @@
 package hearsay.teach.lesson.grade;
 
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
 
 import hearsay.base.file.SubmissionFolder;
-import hearsay.base.file.SubmissionFolder.Item;
-import hearsay.base.file.Submitters;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.grade.SavedProgress.Readiness;
 import hearsay.teach.lesson.grade.Submission.Content;
@@ -14,9 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,40 +52,28 @@ public record ProgressTable(List<List<String>> rows, List<String> warnings, bool
   /// @throws IOException if the source is unreadable
   public static ProgressTable of(Path source, List<String> topics) throws IOException {
     try (var folder = new SubmissionFolder(Submission.wantedProgress())) {
-      var items = folder.list(source);
       var warnings = new ArrayList<String>();
-      var unrelated = new MissingAnswers();
-      var files = unrelated.sift(items, Submission::readProgress, warnings::add);
-      var students = ClassList.named(byStudent(items, files));
+      var students =
+          new ClassList(folder.list(source), Submission::readProgress, warnings::add).byPerson();
       var owners = owners(students);
       var rows = new ArrayList<List<String>>();
-      students.forEach(student -> rows.add(row(student, topics, owners)));
-      rows.stream()
-          .filter(row -> !row.getLast().isEmpty())
-          .forEach(row -> warnings.add(row.getFirst() + ": " + row.getLast()));
-      for (var grade : unrelated.rows(items, List.copyOf(files.values()))) {
-        rows.add(byHand(grade.student(), topics, grade.criteria().getFirst().comment()));
+      for (var student : students) {
+        var remarks = String.join("; ", remarks(student, owners));
+        var files = progress(student);
+        var states = topics.stream().map(topic -> state(topic, files)).toList();
+        rows.add(row(student.name(), states, remarks));
+        // Files that hold no progress have a warning already.
+        var warning = student.files().isEmpty() ? String.join("; ", student.remarks()) : remarks;
+        if (!warning.isEmpty()) {
+          warnings.add(student.name() + ": " + warning);
+        }
       }
-      rows.sort(Comparator.comparing(List::getFirst));
       boolean hasProgress = students.stream().anyMatch(it -> !progress(it).isEmpty());
       if (!hasProgress) {
         warnings.add(TEXTS.get("progress.nothing", source));
       }
       return new ProgressTable(rows, warnings, hasProgress);
     }
-  }
-
-  /// Progress files are one student's if they were handed in together and state the same name.
-  private static List<List<Submission>> byStudent(List<Item> items, Map<Item, Submission> files) {
-    var students = new ArrayList<List<Submission>>();
-    for (var submitter : Submitters.of(items, files::containsKey)) {
-      submitter.files().stream()
-          .flatMap(item -> Stream.ofNullable(files.get(item)))
-          .collect(groupingBy(it -> TypedText.fold(it.student()), LinkedHashMap::new, toList()))
-          .forEach((name, own) ->
-              students.addAll(name.isEmpty() ? own.stream().map(List::of).toList() : List.of(own)));
-    }
-    return students;
   }
 
   private static Map<RandomAttempt, List<String>> owners(List<ClassList.Member> students) {
@@ -118,43 +100,36 @@ public record ProgressTable(List<List<String>> rows, List<String> warnings, bool
         .toList();
   }
 
-  private static List<String> row(
-      ClassList.Member student, List<String> topics, Map<RandomAttempt, List<String>> owners) {
-    var first = student.files().getFirst();
-    if (first.content() instanceof Content.Unreadable(var reason)) {
-      return byHand(student.name(), topics, TEXTS.get("by_hand", first.path() + ": " + reason));
-    }
-    var remarks = new ArrayList<String>();
-    if (first.student().isEmpty()) {
+  private static List<String> remarks(
+      ClassList.Member student, Map<RandomAttempt, List<String>> owners) {
+    var remarks = new ArrayList<>(student.remarks());
+    if (student.files().isEmpty()) {
+      remarks.addFirst(TEXTS.get("by_hand", student.problem()));
+    } else if (student.files().getFirst().content() instanceof Content.Unreadable(var reason)) {
+      remarks.addFirst(TEXTS.get("by_hand", student.files().getFirst().path() + ": " + reason));
+    } else if (student.files().stream().allMatch(it -> it.student().isEmpty())) {
       remarks.add(TEXTS.get("remark.nameless"));
     }
     if (student.files().size() > 1) {
       var paths = student.files().stream().map(Submission::path).collect(joining(", "));
       remarks.add(TEXTS.get("remark.combined", paths));
     }
-    if (student.hasNamesake()) {
-      remarks.add(TEXTS.get("remark.namesake"));
-    }
     randomAttempts(student)
         .flatMap(it -> owners.getOrDefault(it, List.of()).stream())
         .filter(name -> !name.equals(student.name()))
         .findFirst()
         .ifPresent(name -> remarks.add(TEXTS.get("remark.shared", name)));
-    var files = progress(student);
-    var states = topics.stream().map(topic -> state(topic, files)).toList();
-    return row(student.name(), states, String.join("; ", remarks));
+    return remarks;
   }
 
   /// Returns the best state in any of the files. A topic that the student's release lacked has not
   /// been begun.
   private static String state(String topic, List<SavedProgress> files) {
+    if (files.isEmpty()) {
+      return TEXTS.get("state.by_hand");
+    }
     var states = files.stream().map(it -> it.topics().getOrDefault(topic, Readiness.NOT_BEGUN));
     return TEXTS.get("state." + Collections.min(states.toList()).name().toLowerCase(Locale.ROOT));
-  }
-
-  private static List<String> byHand(String student, List<String> topics, String remark) {
-    var states = Collections.nCopies(topics.size(), TEXTS.get("state.by_hand"));
-    return row(student, states, remark);
   }
 
   private static List<String> row(String student, List<String> topics, String remarks) {

@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
 
 /// A submitted file and what its content says about its author.
 ///
-/// @param path the path within the submissions folder, separated by slashes
 /// @param student the author's name, or an empty string if the file states none
-record Submission(String path, String student, SeedReadings seed, Content content) {
+record Submission(SubmissionFolder.Item item, String student, SeedReadings seed, Content content) {
   private static final Texts TEXTS = Texts.of(Submission.class);
 
   /// Anything else in a `Lesson:` line was added by an editor, and does not name another lesson.
@@ -73,18 +72,28 @@ record Submission(String path, String student, SeedReadings seed, Content conten
     return name.toLowerCase(Locale.ROOT).endsWith(extension);
   }
 
+  /// Returns the path within the submissions folder, separated by slashes.
+  String path() {
+    return item.name();
+  }
+
+  /// Whether it may hold answers.
+  boolean isWork() {
+    return !(content instanceof Content.Unrelated);
+  }
+
   boolean isRecording() {
     return content instanceof Content.Recording
-        || (content instanceof Content.Unreadable && hasExtension(path, RecordingFile.EXTENSION));
+        || (content instanceof Content.Unreadable && hasExtension(path(), RecordingFile.EXTENSION));
   }
 
   String folder() {
-    return path.substring(0, path.lastIndexOf('/') + 1);
+    return item.folder();
   }
 
   /// Returns the names of the enclosing folders, followed by the file name without its extension.
   List<String> names() {
-    return List.of(path.replaceFirst("(?i)(?<=[^/])(?:\\.txt|\\.hearsay)+$", "").split("/", -1));
+    return List.of(path().replaceFirst("(?i)(?<=[^/])(?:\\.txt|\\.hearsay)+$", "").split("/", -1));
   }
 
   /// Reads a file that may be for any of these versions of one lesson.
@@ -129,7 +138,7 @@ record Submission(String path, String student, SeedReadings seed, Content conten
       if (hasExtension(item.name(), RecordingFile.EXTENSION) && !isSaved(head)) {
         var label = StudentSeed.labelOf(RecordingFile.read(item.content(), _ -> {}));
         var seed = label.isEmpty() ? SeedReadings.NONE : SeedReadings.exactly(label);
-        return new Submission(item.name(), "", seed, new Content.Recording(item.content()));
+        return new Submission(item, "", seed, new Content.Recording(item.content()));
       }
       int limit = SavedProgress.isIn(text(head)) ? SavedProgress.MAX_BYTES : AnswersFile.MAX_BYTES;
       var file = TextFile.read(item.content(), limit);
@@ -197,10 +206,10 @@ record Submission(String path, String student, SeedReadings seed, Content conten
   private static Submission named(
       SubmissionFolder.Item item, String text, String student, SeedReadings seed, Content content) {
     var name = TypedText.asWritten(student, text);
-    return new Submission(item.name(), name, seed, content);
+    return new Submission(item, name, seed, content);
   }
 
   private static Submission anonymous(SubmissionFolder.Item item, Content content) {
-    return new Submission(item.name(), "", SeedReadings.NONE, content);
+    return new Submission(item, "", SeedReadings.NONE, content);
   }
 }

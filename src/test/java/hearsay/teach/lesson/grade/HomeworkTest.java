@@ -84,11 +84,11 @@ class HomeworkTest {
 
     assertThat(mark().stream().map(Grade::cells).map(CsvLine::of))
         .containsExactly(
-            "anna,2 of 2,page 1; page 2,,\r\n",
-            "bob,1 of 2,page 1; page 2,page 1,\"page 1: %s\"\r\n"
+            "anna,2 of 2,page 1; page 2,,,\r\n",
+            "bob,1 of 2,page 1; page 2,page 1,\"page 1: %s\",\r\n"
                 .formatted(GRADE.text("wrong", many("bob"), many("anna"))),
             "cleo,0 of 2,page 1; page 2,page 1; page 2,"
-                + "\"page 1: %s; page 2: %s\"\r\n"
+                + "\"page 1: %s; page 2: %s\",\r\n"
                     .formatted(GRADE.text("unanswered"), GRADE.text("wrong", "n1", "n2")));
   }
 
@@ -103,12 +103,14 @@ class HomeworkTest {
         .containsExactly(
             new Grade(
                 "anna",
-                List.of(new Grade.Criterion("page 3", ""), new Grade.Criterion("all-count", ""))),
+                List.of(new Grade.Criterion("page 3", ""), new Grade.Criterion("all-count", "")),
+                ""),
             new Grade(
                 "bob",
                 List.of(
                     new Grade.Criterion("page 3", "not reached"),
-                    new Grade.Criterion("all-count", "not reached"))));
+                    new Grade.Criterion("all-count", "not reached")),
+                ""));
   }
 
   @Test
@@ -129,11 +131,11 @@ class HomeworkTest {
 
     var grades = mark();
 
-    assertThat(grades).map(Grade::student).containsExactly("CLEO", "anna", "bob");
-    assertThat(CsvLine.of(grades.getFirst().cells()))
+    assertThat(grades).map(Grade::student).containsExactly("anna", "bob", "CLEO");
+    assertThat(CsvLine.of(grades.getLast().cells()))
         .isEqualTo(
-            "CLEO,1 of 2,page 1; page 2,page 1,page 1: " + GRADE.text("unanswered") + "\r\n");
-    assertThat(grades.subList(1, 3))
+            "CLEO,1 of 2,page 1; page 2,page 1,page 1: " + GRADE.text("unanswered") + ",\r\n");
+    assertThat(grades.subList(0, 2))
         .flatMap(Grade::criteria)
         .hasSize(2)
         .allMatch(Grade.Criterion::needsCheck);

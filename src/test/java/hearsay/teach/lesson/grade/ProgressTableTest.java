@@ -4,19 +4,25 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.file.SubmissionFolder;
 import hearsay.base.file.Zips;
 import hearsay.base.text.Texts;
 import hearsay.teach.lesson.grade.SavedProgress.Attempt;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProgressTableTest {
   private static final Texts TEXTS = Texts.of(ProgressTable.class);
@@ -121,9 +127,72 @@ class ProgressTableTest {
     var table =
         table(one, file("Al", "rrr"), other, file("Al", "nnn"), moodle("Al", 3, "a.txt"), answers);
 
+    assertThat(brief(table)).containsExactly("Al (1)=rrr", "Al (2)=nnn", "Al (3)=???");
+    assertThat(remarks(table)).allMatch(it -> it.endsWith(TEXTS.get("remark.namesake")));
+  }
+
+  @Test
+  void rowNamesTheSubmitterAndRemarksOnAnotherName() throws IOException {
+    var table =
+        table(
+            moodle("Wei Juniper", 1, "a.txt"), file("Tony", "rrr"),
+            moodle("Özil Cem", 2, "a.txt"), file("CEM, ozil", "bbb"),
+            moodle("Łucja Nowak", 3, "a.pdf"), "",
+            moodle("ben Hazel", 4, "a.txt"), file("Wei Juniper", "nnn"));
+
     assertThat(brief(table))
-        .containsExactly("Al=???", "Al (" + one + ")=rrr", "Al (" + other + ")=nnn");
-    assertThat(remarks(table).getLast()).isEqualTo(TEXTS.get("remark.namesake"));
+        .containsExactly("ben Hazel=nnn", "Łucja Nowak=???", "Özil Cem=bbb", "Wei Juniper=rrr");
+    assertThat(remarks(table))
+        .startsWith(TEXTS.get("remark.other_name", "Wei Juniper"))
+        .endsWith("", TEXTS.get("remark.other_name", "Tony"));
+    assertThat(table.warnings()).contains("Wei Juniper: " + remarks(table).getLast());
+  }
+
+  @Test
+  void anotherPersonsFileDoesNotImproveTheSubmittersOwnRow() throws IOException {
+    var own = moodle("Al Bo", 1, "a.txt");
+    var other = moodle("Al Bo", 1, "c.txt");
+
+    var table =
+        table(
+            own,
+            file("Al Bo", "rnn"),
+            moodle("Al Bo", 1, "b.txt"),
+            file("Bo, Al", "nbn"),
+            other,
+            file("Cy", "rrr"));
+
+    assertThat(brief(table))
+        .containsExactly("Al Bo (" + own + ")=rbn", "Al Bo (" + other + ")=rrr");
+    assertThat(remarks(table).getLast()).startsWith(TEXTS.get("remark.other_name", "Cy"));
+  }
+
+  @Test
+  void folderOfAnotherNameGetsARemark() throws IOException {
+    var table =
+        table(
+            "anna_hw1/a.txt", file("Anna Lee", "r"),
+            "Ben Lee/a.txt", file("Cy Lee", "r"),
+            "s4711/a.txt", file("Di", "r"));
+
+    assertThat(brief(table)).containsExactly("Anna Lee=rnn", "Cy Lee=rnn", "Di=rnn");
+    assertThat(remarks(table)).containsExactly("", TEXTS.get("remark.other_folder", "Ben Lee"), "");
+  }
+
+  /// Each pair would have the same words if it were read as code page 437 and compared as usual.
+  @ParameterizedTest
+  @CsvSource({"IBM866, Нина, Ника", "IBM866, Рита, Вита", "Big5, 許志明, 許小美"})
+  void garbledNamesKeepTheirOwnRowsAndGetARemark(Charset charset, String one, String other)
+      throws IOException {
+    var entries = Stream.of(one, other, "Al").map(it -> Zips.unstated(it + ".pdf", charset));
+    var archive = Zips.write(folder.resolve("class.zip"), entries.toList());
+
+    var table = ProgressTable.of(archive, ProgressFiles.TOPICS);
+
+    var remark = Pattern.quote(Texts.of(SubmissionFolder.class).get("zip.437", "@"));
+    var pattern = ".*" + remark.replace("@", "\\E.*\\Q") + ".*";
+    assertThat(remarks(table)).hasSize(3).filteredOn(it -> it.matches(pattern)).hasSize(2);
+    assertThat(table.warnings()).filteredOn(it -> it.matches(pattern)).hasSize(2);
   }
 
   @Test

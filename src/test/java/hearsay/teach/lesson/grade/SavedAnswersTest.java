@@ -148,7 +148,8 @@ class SavedAnswersTest {
 
     assertThat(rows(directory))
         .isEqualTo("Jörg Müller (a.txt)=MET MET MET;Jörg Müller (b.txt)=WRONG MET MET");
-    assertThat(HOMEWORK.warnings()).contains(TEXTS.get("name.shared", "Jörg Müller (b.txt)"));
+    assertThat(HOMEWORK.warnings())
+        .contains("Jörg Müller (b.txt): " + TEXTS.get("remark.namesake"));
   }
 
   @ParameterizedTest

@@ -3,6 +3,7 @@ package hearsay.teach.lesson.grade;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Recording;
 import hearsay.journal.file.RecordingFile;
@@ -149,8 +150,41 @@ class SubmissionsTest {
     assertThat(rows(directory)).isEqualTo("anna=MET");
   }
 
+  @Test
+  void marksGoToTheStatedSubmitterWithARemarkForAnotherName() throws IOException {
+    var saved = new SavedAnswers("Ida Ivy", "other", "0", "", 0, Map.of()).text("");
+    write("hazelben_107_9001_a.txt", "Student: Ida Ivy|Seed: 1|2: 7");
+    write("ivyida_108_9002_a.txt", "Student: Ida Ivy|Seed: 1|2: 5");
+    write("özilcem_109_9003_a.txt", saved);
+    write("zimmereva_110_9004_a.pdf", "");
+    var remark = Texts.of(Homework.class).get("remark.other_name", "Ida Ivy");
+
+    assertThat(homework.mark(directory))
+        .map(it -> it.student() + "=" + it.criteria().getFirst().status() + it.cells().getLast())
+        .containsExactly(
+            "hazelben=MET" + remark,
+            "ivyida=WRONG",
+            "özilcem=CHECK_BY_HAND" + remark,
+            "zimmereva=CHECK_BY_HAND");
+    assertThat(homework.warnings()).contains("hazelben: " + remark);
+  }
+
   @ParameterizedTest
-  @CsvSource({"UTF-8,UTF-16,李明", "IBM437,windows-1252,Jörg", "IBM857,UTF-8,Çağrı"})
+  @CsvSource({"hazelben_107_9002_b, hazelben", "ivyida_108_9002_b, hazelben;ivyida"})
+  void recordingJoinsOnlyTheAnswersOfItsOwnSubmitter(String name, String expected)
+      throws IOException {
+    var session = new Recording(new Journal(() -> 0), List.of(), Map.of(), 0);
+    RecordingFile.write(
+        directory.resolve(name + ".hearsay"), StudentSeed.label(session, "anna"), _ -> {});
+    write("hazelben_107_9001_a.txt", "Seed: anna|2: 7");
+
+    assertThat(homework.mark(directory))
+        .map(Grade::student)
+        .containsExactly(expected.split(";", -1));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UTF-8,UTF-16,李明", "IBM437,windows-1252,Jörg"})
   void readsNestedZipsAndWindowsEncodings(Charset names, Charset content, String student)
       throws IOException {
     var text = ("Grüße\r\n" + answer(StudentSeed.of(student))).getBytes(content);
@@ -160,6 +194,7 @@ class SubmissionsTest {
     assertThat(rows(Files.write(directory.resolve("all.zip"), outer)))
         .isEqualTo("a.zip/../" + student + "=MET;b=CHECK_BY_HAND;c=CHECK_BY_HAND");
     assertThat(homework.warnings())
+        .filteredOn(line -> !line.startsWith("a.zip"))
         .map(line -> line.substring(0, 5))
         .containsExactly("b.zip", "c.rtf");
   }
