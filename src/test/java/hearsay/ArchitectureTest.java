@@ -261,8 +261,6 @@ class ArchitectureTest {
     check(
         noClasses()
             .that(not(named("hearsay\\.base\\.file\\.HeldFiles")))
-            .and()
-            .resideOutsideOfPackage("hearsay.ui.model.work")
             .should()
             .accessTargetWhere(
                 describe(

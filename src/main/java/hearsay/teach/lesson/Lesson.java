@@ -79,7 +79,7 @@ public record Lesson(
 
   /// Returns the headline of the first harm that holds in `snapshot`.
   public Optional<LocalizedText> harmIn(ClusterSnapshot snapshot) {
-    return Remark.first(harms, new Snapshots(snapshot, Map.of()));
+    return Remark.first(harms, new Snapshots(snapshot, Map.of())).map(Remark::text);
   }
 
   /// Whether the lesson chooses the labels of the space–time diagram.

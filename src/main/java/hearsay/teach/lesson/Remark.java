@@ -7,11 +7,8 @@ import java.util.Optional;
 
 /// A text that is shown only while its condition holds.
 public record Remark(Expression condition, LocalizedText text) {
-  /// Returns the text of the first remark whose condition holds.
-  public static Optional<LocalizedText> first(List<Remark> remarks, Snapshots snapshots) {
-    return remarks.stream()
-        .filter(remark -> remark.condition().holds(snapshots))
-        .findFirst()
-        .map(Remark::text);
+  /// Returns the first remark whose condition holds.
+  public static Optional<Remark> first(List<Remark> remarks, Snapshots snapshots) {
+    return remarks.stream().filter(remark -> remark.condition().holds(snapshots)).findFirst();
   }
 }

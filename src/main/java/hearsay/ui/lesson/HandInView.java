@@ -9,12 +9,8 @@ import javafx.scene.layout.VBox;
 final class HandInView extends VBox {
   private static final Texts TEXTS = Texts.of(HandInView.class);
 
-  /// Creates *Save my answers*.
-  HandInView(HandIn handIn, Runnable save) {
-    this("handIn", TEXTS.get("hand_in"), handIn, save);
-  }
-
-  HandInView(String id, String text, HandIn handIn, Runnable save) {
+  HandInView(String id, String textKey, HandIn handIn, Runnable save) {
+    var text = TEXTS.get(textKey);
     getStyleClass().add("hand-in");
     getChildren().add(PageParts.link(id, text, () -> askName(id, text, handIn, save)));
   }
@@ -27,7 +23,7 @@ final class HandInView extends VBox {
     label.setLabelFor(name);
     var button = PageParts.wide(id + "Save", text, save);
     button.disableProperty().bind(name.textProperty().map(String::isBlank));
-    name.setOnAction(_ -> button.fire());
+    name.setOnAction(_ -> handIn.ifNamed(save));
     getChildren().setAll(label, name, button);
     name.requestFocus();
   }

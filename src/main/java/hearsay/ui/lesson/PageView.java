@@ -106,8 +106,8 @@ record PageView(Lessons lessons, Study study, View.Playing playing, LessonPane.F
     parts.add(live("lessonMistake", "lesson-mistake", lessons.mistakeProperty()));
     if (phase() != Phase.TURN) {
       parts.add(
-          visit().isSolutionShown()
-              ? quiet("solved")
+          visit().isSolutionShown() || visit().hasMistake()
+              ? quiet(visit().isSolutionShown() ? "solved" : "turn.mistaken")
               : verdict(TEXTS.get(praiseKey(visit().moves(), turn.solutionMoves())), true));
       addMoves(parts, turn);
       return;
@@ -258,7 +258,7 @@ record PageView(Lessons lessons, Study study, View.Playing playing, LessonPane.F
       parts.add(instructions(question.form()));
     }
     if (playing.progress().isReview()) {
-      return; // it is neither handed in nor put to a class
+      return; // it is not put to a class, and only its result is handed in
     }
     if (isForTeacher()) {
       parts.add(reason());
@@ -270,8 +270,11 @@ record PageView(Lessons lessons, Study study, View.Playing playing, LessonPane.F
 
   /// Only a teacher reads a reason. A student who takes the course alone has no seed or name.
   private boolean isForTeacher() {
-    return !Course.LESSONS.contains(lessons.key().orElse(playing.lesson().id()))
-        || lessons.handIn().isNamed();
+    return !isInCourse() || lessons.handIn().isNamed();
+  }
+
+  private boolean isInCourse() {
+    return Course.LESSONS.contains(lessons.key().orElse(playing.lesson().id()));
   }
 
   private Node reason() {
@@ -323,9 +326,11 @@ record PageView(Lessons lessons, Study study, View.Playing playing, LessonPane.F
     var footer = FormControls.column("lesson-footer", turning);
     if (isSummary()) {
       footer.getChildren().addFirst(label(study.describeNext(), "next-thing"));
-    }
-    if (isSummary() && !progress.isReview()) {
-      footer.getChildren().addFirst(new HandInView(lessons.handIn(), files.saveAnswers()));
+      var save =
+          isInCourse()
+              ? new HandInView("handIn", "study.save", lessons.handIn(), files.saveProgress())
+              : new HandInView("handIn", "hand_in", lessons.handIn(), files.saveAnswers());
+      footer.getChildren().addFirst(save);
     }
     footer.setMinHeight(Region.USE_PREF_SIZE);
     return footer;

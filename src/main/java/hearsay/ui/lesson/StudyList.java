@@ -15,6 +15,7 @@ import hearsay.ui.model.lesson.ScoreText;
 import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.lesson.StudyPlan;
 import hearsay.ui.model.lesson.StudyPlan.Standing;
+import hearsay.ui.model.work.ProblemRows;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -50,8 +51,7 @@ record StudyList(
 
   /// *Save my progress*, which stays in view below the list.
   Node footer() {
-    return new HandInView(
-        "saveProgress", TEXTS.get("study.save"), lessons.handIn(), files.saveProgress());
+    return new HandInView("saveProgress", "study.save", lessons.handIn(), files.saveProgress());
   }
 
   List<Node> rows() {
@@ -128,7 +128,7 @@ record StudyList(
     return switch (part) {
       case WATCH -> share(standing.firstUnwatched(), topic.scenes().size());
       case TRY -> result(topic.lesson());
-      case PRACTISE -> share(standing.problemsInARow(), StudyPlan.PROBLEMS_IN_A_ROW);
+      case PRACTISE -> share(standing.problemsInARow(), ProblemRows.NEEDED);
     };
   }
 

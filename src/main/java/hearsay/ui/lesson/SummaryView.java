@@ -78,7 +78,11 @@ record SummaryView(Lessons lessons, Study study, View.Playing playing) {
   private Node standing(CourseTopic topic) {
     var text = label(study.describe(topic), "lesson-hint");
     text.setId("lessonStanding");
-    return text;
+    if (study.planProperty().get().of(topic).missed() == 0) {
+      return text;
+    }
+    Runnable review = () -> lessons.opener().review(topic.lesson());
+    return new VBox(text, link("lessonReview", TEXTS.get("review.now"), review));
   }
 
   private Node exam() {

@@ -94,17 +94,17 @@ public final class Announcer {
     }
   }
 
-  /// Announces a text, even if it was also the last thing said.
+  /// Announces a text, even if it was also the last thing said. An empty one is ignored.
   void announce(String text) {
-    line.set("");
-    waiting.add(text);
+    if (!text.isEmpty()) {
+      line.set("");
+      waiting.add(text);
+    }
   }
 
   void announce(Notice notice) {
     announce(notice.text());
-    if (!notice.remedy().isEmpty()) {
-      waiting.add(notice.remedy());
-    }
+    announce(notice.remedy());
   }
 
   void announce(Score score) {

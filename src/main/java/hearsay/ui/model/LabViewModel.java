@@ -316,6 +316,8 @@ public final class LabViewModel implements AutoCloseable {
     var lesson = lessons.viewProperty();
     lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
+    lessons.mistakeProperty().subscribe((_, now) -> announcer.announce(now));
+    study.practice().failureProperty().subscribe((_, now) -> announcer.announce(now));
     study.practice().attemptProperty().subscribe((_, now) -> announcer.announce(now));
     study.practice().markingProperty().subscribe((_, now) -> announcer.announce(now));
     rules.statusProperty().subscribe((before, now) -> announcer.follow(before, now));

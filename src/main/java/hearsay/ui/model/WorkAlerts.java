@@ -24,6 +24,7 @@ public final class WorkAlerts implements StudentWork.Listener {
 
   private Object folder = "";
   private @Nullable Notice unsaved;
+  private @Nullable Notice unread;
 
   WorkAlerts(ProgressFiles files, ModeSwitch modes, Notices notices) {
     this.files = files;
@@ -64,7 +65,13 @@ public final class WorkAlerts implements StudentWork.Listener {
 
   @Override
   public void onUnread(String reason) {
-    warn(TEXTS.phrase("work.unread", folder, reason), "work.unread.remedy");
+    onRead();
+    unread = warn(TEXTS.phrase("work.unread", folder, reason), "work.unread.remedy");
+  }
+
+  @Override
+  public void onRead() {
+    notices.shown().remove(unread);
   }
 
   @Override
@@ -72,8 +79,10 @@ public final class WorkAlerts implements StudentWork.Listener {
     warn(TEXTS.phrase("work.unerased", folder, reason), "work.unerased.remedy");
   }
 
-  private void warn(Phrase problem, String remedy) {
-    notices.addUrgent(Notice.warning(problem, TEXTS.phrase(remedy)));
+  private Notice warn(Phrase problem, String remedy) {
+    var notice = Notice.warning(problem, TEXTS.phrase(remedy));
+    notices.addUrgent(notice);
+    return notice;
   }
 
   /// Returns the work that is neither in the store nor in a progress file.

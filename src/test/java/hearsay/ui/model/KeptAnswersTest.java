@@ -266,16 +266,18 @@ class KeptAnswersTest {
   }
 
   @Test
-  void continueReturnsToABundledLessonThatWasOnlyOpened() throws IOException {
+  void bundledLessonThatWasOnlyOpenedKeepsItsVariant() throws IOException {
     var id = Course.TOPICS.get(1).lesson();
     lessons.opener().resume(id);
     played.lab().until(() -> lessons.key().equals(Optional.of(id)) && isWaitingForStudent());
     var lesson = played.view().lesson();
+
     quitAndStart();
     assertThat(lessons.opener().attempts().unfinishedTitle(id))
         .contains(lessons.text(lesson.title()));
-    model.study().proceed();
+    lessons.opener().resume(id);
     played.lab().until(this::isWaitingForStudent);
+
     assertThat(played.view().lesson()).isEqualTo(lesson);
     assertThat(page()).isOne();
   }
@@ -286,7 +288,7 @@ class KeptAnswersTest {
     played.lab().pulse();
     played.open(LESSON.replace("steps:\n", "steps:\n  - say: {en: Read this.}\n"), Phase.READY);
     quitAndStart();
-    model.study().proceed();
+    lessons.opener().open(folder.resolve("small.yaml"));
     played.lab().until(this::isWaitingForStudent);
     assertThat(page()).isOne();
   }

@@ -2,12 +2,14 @@ package hearsay.ui.model;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import hearsay.Seeds;
 import hearsay.Sweep;
 import hearsay.base.text.Phrase;
 import hearsay.cluster.MemoryHost;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.teach.course.Course;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.file.LessonFile;
 import hearsay.teach.lesson.file.Problem;
@@ -16,7 +18,10 @@ import hearsay.teach.lesson.play.Phase;
 import hearsay.teach.practice.PracticeTopic;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.lesson.Lessons.View;
+import hearsay.ui.model.lesson.StudyPlan;
 import hearsay.ui.model.work.Entry.Dated;
+import hearsay.ui.model.work.Entry.Fact;
+import hearsay.ui.model.work.SavedProblem;
 import hearsay.ui.model.work.WorkFolder;
 import hearsay.ui.model.work.WorkLog;
 import hearsay.ui.model.work.WorkStore;
@@ -24,14 +29,19 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -40,8 +50,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Two windows share one folder while they are killed, its files are cut off and damaged, its disk
-/// fills up and the lesson is edited. Each answer has a text of its own, by which it is found.
+/// Two windows share one folder while they are killed, its files are cut off, damaged, renamed,
+/// hidden and restored, its disk fills up and the lesson is edited. Two computers merge their work.
+/// Each answer has a text of its own, by which it is found.
 @Tag("long")
 class TwoWindowsTest {
   private static final int STEPS = 150;
@@ -58,6 +69,9 @@ class TwoWindowsTest {
   /// The lines that this test has spoiled.
   private final Set<String> spoiled = new HashSet<>();
 
+  /// Where each file has been hidden, with the place to which it returns.
+  private final Map<Path, Path> hidden = new HashMap<>();
+
   private Random random;
   private int answers;
   private volatile boolean isFull;
@@ -68,7 +82,7 @@ class TwoWindowsTest {
     final PulsedLab lab = new PulsedLab(ClusterSettings.of(1).withHost(host));
     final LabViewModel model = lab.model();
     final Lessons lessons = model.lessons();
-    final WorkFolder folder = new WorkFolder(store());
+    final WorkFolder folder;
 
     /// The share of the next write that reaches the disk before the process dies; negative if it
     /// does not die.
@@ -78,6 +92,11 @@ class TwoWindowsTest {
     final CompletableFuture<Void> buried = new CompletableFuture<>();
 
     Window() throws IOException {
+      this(store());
+    }
+
+    Window(Path computer) throws IOException {
+      folder = new WorkFolder(computer);
       model.work().openAndRead(this);
     }
 
@@ -103,6 +122,11 @@ class TwoWindowsTest {
         throw new IOException("No space left on device");
       }
       folder.append(entries);
+    }
+
+    @Override
+    public boolean hasShrunk() {
+      return folder.hasShrunk();
     }
 
     @Override
@@ -148,6 +172,21 @@ class TwoWindowsTest {
           .toList();
     }
 
+    List<String> ready() {
+      return model.study().planProperty().get().topics().stream()
+          .filter(StudyPlan.Standing::isReady)
+          .map(it -> it.topic().id())
+          .toList();
+    }
+
+    Path saveProgress() throws IOException {
+      var file = Files.createTempFile(directory, "progress", ".txt");
+      var isSaved = new AtomicBoolean();
+      model.progressFiles().save((_, then) -> then.accept(file), () -> isSaved.set(true));
+      lab.until(isSaved::get);
+      return file;
+    }
+
     void kill() {
       model.work().stopSaving();
       buried.complete(null);
@@ -179,9 +218,86 @@ class TwoWindowsTest {
     assertThat(taken).as("answers that were checked").hasSizeGreaterThan(10);
   }
 
+  /// One computer's mistakes fall between the problems that the other has solved.
+  @ParameterizedTest
+  @MethodSource("seeds")
+  @Sweep.Sample(every = 3)
+  void mergingTwoComputersInEitherOrderTakesNothingAway(long seed) throws IOException {
+    random = new Random(seed);
+    editLesson();
+    var computers = List.of(directory.resolve("home"), directory.resolve("lab"));
+    for (var computer : computers) {
+      windows.add(new Window(computer));
+    }
+    var topics = Course.TOPICS.stream().filter(it -> it.problems().isPresent()).toList();
+    for (var topic : topics) {
+      windows.forEach(it -> it.model.work().add(new Fact(Fact.Kind.PASSED, topic.lesson())));
+    }
+    long millis = windows.getLast().model.work().nextMillis();
+    for (int step = 0; step < 60; step++) {
+      var window = windows.get(random.nextInt(2));
+      if (step % 10 == 0) {
+        toQuestion(window);
+        var answer = answer(window);
+        window.lab.until(() -> window.shows(answer));
+        taken.add(answer);
+      } else {
+        var kind = topics.get(random.nextInt(topics.size())).problems().orElseThrow().keyword();
+        var id = "problem" + step;
+        boolean isSolved = random.nextInt(5) < 3;
+        var problem = new SavedProblem(id, kind, "easy", id, List.of(id), !isSolved, isSolved);
+        window.model.work().addAll(List.of(new Dated(millis + step, problem)));
+        taken.add(id);
+      }
+    }
+    var ready = windows.stream().flatMap(it -> it.ready().stream()).toList();
+    var files = List.of(windows.getFirst().saveProgress(), windows.getLast().saveProgress());
+
+    for (int index = 0; index < 2; index++) {
+      var window = windows.get(index);
+      window.model.progressFiles().load(files.get(1 - index)).run();
+      window.settle();
+      window.kill();
+      windows.set(index, new Window(computers.get(index)));
+      assertThat(windows.get(index).stored()).containsAll(taken);
+      assertThat(windows.get(index).ready()).isNotEmpty().containsAll(ready);
+    }
+  }
+
+  private void rename() throws IOException {
+    var files = files();
+    if (!files.isEmpty()) {
+      var file = files.get(random.nextInt(files.size()));
+      Files.move(file, store().resolve("conflicted copy " + answers++ + WorkLog.EXTENSION));
+    }
+  }
+
+  /// Hides files that a window has read. Once it has the focus, a new window must find all answers.
+  private void hide(int index) throws IOException {
+    var window = windows.get(index);
+    isFull = false;
+    window.model.work().refresh();
+    window.settle();
+    for (var file : files()) {
+      if (random.nextBoolean()) {
+        hidden.put(Files.move(file, directory.resolve("hidden " + answers++)), file);
+      }
+    }
+    window.model.work().refresh();
+    window.settle();
+    restart(1 - index);
+  }
+
+  private void restore() throws IOException {
+    for (var file : hidden.entrySet()) {
+      Files.move(file.getKey(), file.getValue(), StandardCopyOption.REPLACE_EXISTING);
+    }
+    hidden.clear();
+  }
+
   private void act(int index) throws IOException {
     var window = windows.get(index);
-    switch (random.nextInt(24)) {
+    switch (random.nextInt(28)) {
       case 0 -> restart(index);
       case 1, 2 -> killWhileAnswering(index);
       case 3 -> damage(index);
@@ -191,6 +307,9 @@ class TwoWindowsTest {
       case 9 -> window.model.work().refresh();
       case 10 -> window.lessons.opener().open(lesson());
       case 11 -> practise(window);
+      case 12 -> rename();
+      case 13, 14 -> hide(index);
+      case 15 -> restore();
       default -> {
         toQuestion(window);
         int pages = window.pages();
@@ -254,11 +373,17 @@ class TwoWindowsTest {
     toQuestion(window);
     window.dyingAt = Math.min(1, 1.3 * random.nextDouble());
     var answer = answer(window);
-    window.died.join();
+    await() // the write may need a frame to begin
+        .pollInSameThread()
+        .pollInterval(Duration.ofMillis(1))
+        .until(() -> {
+          window.model.pulse(window.model.frameNanos());
+          return window.died.isDone();
+        });
     for (int frame = random.nextInt(3); frame > 0; frame--) {
       window.model.pulse(window.model.frameNanos());
     }
-    if (window.shows(answer) && !window.warns("work.stalled")) {
+    if (window.shows(answer) && !window.warns("work.stalled") && !window.warns("work.unsaved")) {
       taken.add(answer);
     }
     restart(index);

@@ -130,14 +130,18 @@ record LessonGrader(
 
   /// Returns the attempts at any version of the lesson, the most recent first. A teacher's lesson
   /// may share its ID with a bundled one, which is then another lesson.
+  ///
+  /// A topic is ready only once every page has been done right, so its missed pages have all been
+  /// corrected, also in a file of format 1, which does not say which.
   private List<SavedAnswers> attempts(SavedProgress progress) throws IOException {
     var attempts = new ArrayList<SavedAnswers>();
     var id = chosen.anyVariant().id();
+    boolean isReady = progress.topics().get(topic) == SavedProgress.Readiness.READY;
     for (var attempt : progress.attempts()) {
       var saved = attempt.answers();
       if (saved.lesson().equalsIgnoreCase(id)
           && (versionOf(saved).isPresent() || bundledWith(stamp(saved)).isEmpty())) {
-        attempts.add(saved);
+        attempts.add(saved.corrected(_ -> isReady));
       }
     }
     return attempts;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -47,10 +48,17 @@ public record SavedAnswers(
     DONE,
     NOT_DONE,
     CORRECT,
+    /// The answer was wrong, or the task was done after a mistake that it had flagged.
     WRONG,
     UNANSWERED,
     /// The student answered, but left the page before the outcome appeared.
-    NOT_REVEALED;
+    NOT_REVEALED,
+    /// The page earned its point only in a review. Only a [SavedProgress] has this result.
+    CORRECTED;
+
+    public boolean earnsPoint() {
+      return this == DONE || this == CORRECT || this == CORRECTED;
+    }
 
     String text() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
@@ -70,7 +78,8 @@ public record SavedAnswers(
     public static Work of(Task task, PageVisit visit) {
       var isShown = visit.isSolutionShown();
       if (!(task instanceof Task.Question question)) {
-        var done = isShown || visit.isSkipped() ? Result.NOT_DONE : Result.DONE;
+        var unaided = visit.hasMistake() ? Result.WRONG : Result.DONE;
+        var done = isShown || visit.isSkipped() ? Result.NOT_DONE : unaided;
         var result = task instanceof Task.Read ? Result.READ : done;
         return new Work("", "", "", result, isShown, visit.isSkipped());
       }
@@ -145,11 +154,24 @@ public record SavedAnswers(
   }
 
   /// Counts the pages on which the student saw that they had earned a point.
-  int points() {
-    return (int)
-        pages.values().stream()
-            .filter(it -> it.result() == Result.CORRECT || it.result() == Result.DONE)
-            .count();
+  public int points() {
+    return (int) pages.values().stream().filter(it -> it.result().earnsPoint()).count();
+  }
+
+  /// Returns these answers with a point for each missed page whose number `isCorrected` accepts.
+  public SavedAnswers corrected(IntPredicate isCorrected) {
+    var next = new HashMap<>(pages);
+    next.replaceAll((page, it) ->
+        it.result == Result.READ || it.result.earnsPoint() || !isCorrected.test(page)
+            ? it
+            : new Work(
+                it.answer,
+                it.reason,
+                it.outcome,
+                Result.CORRECTED,
+                it.isSolutionShown,
+                it.isSkipped));
+    return new SavedAnswers(student, lesson, hash, steps, seed, next);
   }
 
   static boolean isIn(String text) {

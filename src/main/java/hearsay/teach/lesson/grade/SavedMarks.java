@@ -33,6 +33,8 @@ final class SavedMarks {
         marks.add(new Criterion(name, TEXTS.get("progress.unreached"), Grade.Status.UNANSWERED));
       } else if (work == null) {
         marks.add(Criterion.byHand(name, TEXTS.get("saved.damaged", "Page " + page)));
+      } else if (work.result() == SavedAnswers.Result.CORRECTED && isIntact) {
+        marks.add(new Criterion(name, ""));
       } else if (task instanceof Task.Question question) {
         marks.add(
             answer(name, work, question, key(model, page), lesson.dependsOnStudent(page - 1)));
@@ -85,6 +87,9 @@ final class SavedMarks {
 
   private static Criterion task(String name, Work work) {
     var isHelped = work.isSolutionShown() || work.isSkipped();
+    if (work.result() == SavedAnswers.Result.WRONG && !isHelped) {
+      return new Criterion(name, TEXTS.get("saved.mistake"));
+    }
     if (work.result() != (isHelped ? SavedAnswers.Result.NOT_DONE : SavedAnswers.Result.DONE)) {
       return Criterion.byHand(name, TEXTS.get("saved.damaged", "Result"));
     }
@@ -110,7 +115,7 @@ final class SavedMarks {
               : new Criterion(name, TEXTS.get("wrong", work.outcome(), work.answer()));
       case NOT_REVEALED -> fitsModel ? new Criterion(name, "") : unconfirmed;
       case UNANSWERED -> work.answer().isEmpty() ? unanswered(name, work) : edited;
-      case READ, DONE, NOT_DONE -> edited;
+      case READ, DONE, NOT_DONE, CORRECTED -> edited;
     };
   }
 

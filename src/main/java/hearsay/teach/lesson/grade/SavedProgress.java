@@ -31,7 +31,10 @@ public record SavedProgress(
   public static final int MAX_BYTES = 20_000_000;
 
   private static final Texts TEXTS = Texts.of(SavedProgress.class);
-  private static final int FORMAT = 1;
+
+  /// Format 1 lacks only the results of reviews and of mistakes in tasks.
+  private static final int FORMAT = 2;
+
   private static final Pattern HEADER =
       Pattern.compile("(?i)\\W*+hearsay\\W{1,3}progress\\W{1,3}format\\W{1,3}(\\d{1,9})");
   private static final Pattern END =
@@ -62,6 +65,16 @@ public record SavedProgress(
   public SavedProgress {
     topics = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(topics));
     attempts = List.copyOf(attempts);
+  }
+
+  /// Whether this has at least as many attempts as `other`, and is as far in every topic.
+  public boolean isAsFarAs(SavedProgress other) {
+    return attempts.size() >= other.attempts.size()
+        && topics.keySet().stream().allMatch(id -> state(id).compareTo(other.state(id)) <= 0);
+  }
+
+  private Readiness state(String topic) {
+    return topics.getOrDefault(topic, Readiness.NOT_BEGUN);
   }
 
   /// Returns the part of the file that the grader reads. Other text may follow it.
@@ -108,7 +121,7 @@ public record SavedProgress(
   /// Reads a progress file. Text around it, such as a greeting, is ignored.
   ///
   /// @throws IOException if the format is unknown, or if the file is cut off or damaged
-  static SavedProgress parse(String text) throws IOException {
+  public static SavedProgress parse(String text) throws IOException {
     var lines =
         text.lines().map(it -> MAIL_QUOTE.matcher(TypedText.spaced(it)).replaceFirst("")).toList();
     var headers = positions(HEADER, lines);
@@ -118,7 +131,7 @@ public record SavedProgress(
     }
     for (int header : headers) {
       var format = value(HEADER, lines.get(header));
-      if (Integer.parseInt(format) != FORMAT) {
+      if (Integer.parseInt(format) < 1 || Integer.parseInt(format) > FORMAT) {
         throw new IOException(TEXTS.get("progress.format", format));
       }
     }

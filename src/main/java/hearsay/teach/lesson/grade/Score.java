@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// The score of one attempt at a lesson: a point for each correct answer and for each task done
-/// without *Show me* or *Skip*. It counts the results that [SavedAnswers] records for the grader.
+/// without a mistake, *Show me* or *Skip*. It counts the results that [SavedAnswers] records for
+/// the grader.
 ///
 /// @param total the number of questions and tasks that were asked
 /// @param missedPages the pages that earned no point, counted from 1
-/// @param hasSkips whether a point was missed for another reason than a wrong answer
+/// @param hasSkips whether a point was missed for another reason than a mistake
 /// @param isReview whether only some pages were asked again
 public record Score(int total, List<Integer> missedPages, boolean hasSkips, boolean isReview) {
   public Score {
@@ -31,7 +32,7 @@ public record Score(int total, List<Integer> missedPages, boolean hasSkips, bool
       var result = Work.of(lesson.pages().get(page).task(), visits.get(page)).result();
       total += result == SavedAnswers.Result.READ ? 0 : 1;
       switch (result) {
-        case READ, DONE, CORRECT -> {}
+        case READ, DONE, CORRECT, CORRECTED -> {}
         case WRONG -> missed.add(page + 1);
         case NOT_DONE, UNANSWERED, NOT_REVEALED -> {
           missed.add(page + 1);

@@ -77,6 +77,9 @@ public final class LessonPlayer {
   private boolean isSkipping;
   private final OwnMoves moves = new OwnMoves();
 
+  /// The task's mistakes that held before the student's first move, and so are not theirs.
+  private List<Remark> guidance = List.of();
+
   /// The position at which the task was last seen open. Later moves do not count.
   private long turnEnd;
 
@@ -152,6 +155,11 @@ public final class LessonPlayer {
 
   /// Advances the lesson as far as possible without user input. `nanos` is monotonic real time.
   public void pulse(long nanos) {
+    pulse(nanos, /* isShown= */ true);
+  }
+
+  /// Like [#pulse(long)]. While the lesson is not shown, a task flags no mistake.
+  public void pulse(long nanos, boolean isShown) {
     var now = cluster.snapshot();
     var elapsedNanos = nanos - pulseNanos;
     if ((phase.isWaiting() || attempt != Attempt.NONE) && !now.isPaused()) {
@@ -175,6 +183,11 @@ public final class LessonPlayer {
         && page().task() instanceof Task.Turn
         && !visits.getLast().isSolutionShown()) {
       updateVisit(visit -> visit.withMoves(moves.count(snapshots, turnEnd)));
+    }
+    if (isShown
+        && phase == Phase.TURN
+        && flagged().filter(it -> !guidance.contains(it)).isPresent()) {
+      updateVisit(PageVisit::withMistake);
     }
     if (phase == Phase.TURN
         && page().task() instanceof Task.Turn turn
@@ -204,6 +217,10 @@ public final class LessonPlayer {
 
   private void startTask() {
     turnBegin = snapshots.now();
+    guidance =
+        page().task() instanceof Task.Turn turn
+            ? turn.mistakes().stream().filter(it -> it.condition().holds(snapshots)).toList()
+            : List.of();
     moves.restart(snapshots);
     turnEnd = turnBegin.position();
     setPhase(
@@ -714,7 +731,12 @@ public final class LessonPlayer {
 
   /// Returns the feedback on a wrong action in the task on screen, if there is any.
   public Optional<LocalizedText> mistake() {
+    return flagged().map(Remark::text);
+  }
+
+  private Optional<Remark> flagged() {
     return (phase == Phase.TURN || phase == Phase.READY)
+            && attempt == Attempt.NONE
             && !progress().isPast()
             && page().task() instanceof Task.Turn turn
         ? Remark.first(turn.mistakes(), snapshots)

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param revealedAt the journal position when the lesson began to reveal the answer; 0 until then
 /// @param isSkipped whether the student skipped the page before it was complete
 /// @param moves the number of the student's own moves in a task with manual delivery
+/// @param hasMistake whether the task has flagged a move, even one that was then taken back
 public record PageVisit(
     long leftAt,
     int hints,
@@ -21,12 +22,13 @@ public record PageVisit(
     @Nullable Outcome outcome,
     long revealedAt,
     boolean isSkipped,
-    int moves) {
+    int moves,
+    boolean hasMistake) {
   static final PageVisit BEGUN = new PageVisit(0, 0, false, null, null);
 
   public PageVisit(
       long leftAt, int hints, boolean isShown, @Nullable Answer answer, @Nullable Outcome outcome) {
-    this(leftAt, hints, isShown, answer, outcome, 0, false, 0);
+    this(leftAt, hints, isShown, answer, outcome, 0, false, 0, false);
   }
 
   /// A student's submitted prediction and reasoning. Multiple-choice options are numbered from 1.
@@ -51,39 +53,62 @@ public record PageVisit(
 
   PageVisit left(long position) {
     return new PageVisit(
-        position, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped, moves);
+        position,
+        hints,
+        isSolutionShown,
+        answer,
+        outcome,
+        revealedAt,
+        isSkipped,
+        moves,
+        hasMistake);
   }
 
   PageVisit hinted() {
     return new PageVisit(
-        leftAt, hints + 1, isSolutionShown, answer, outcome, revealedAt, isSkipped, moves);
+        leftAt,
+        hints + 1,
+        isSolutionShown,
+        answer,
+        outcome,
+        revealedAt,
+        isSkipped,
+        moves,
+        hasMistake);
   }
 
   PageVisit withSolutionShown() {
-    return new PageVisit(leftAt, hints, true, answer, outcome, revealedAt, isSkipped, moves);
+    return new PageVisit(
+        leftAt, hints, true, answer, outcome, revealedAt, isSkipped, moves, hasMistake);
   }
 
   PageVisit skipped() {
-    return new PageVisit(leftAt, hints, isSolutionShown, answer, outcome, revealedAt, true, moves);
+    return new PageVisit(
+        leftAt, hints, isSolutionShown, answer, outcome, revealedAt, true, moves, hasMistake);
+  }
+
+  PageVisit withMistake() {
+    return new PageVisit(
+        leftAt, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped, moves, true);
   }
 
   PageVisit withMoves(int made) {
     return new PageVisit(
-        leftAt, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped, made);
+        leftAt, hints, isSolutionShown, answer, outcome, revealedAt, isSkipped, made, hasMistake);
   }
 
   PageVisit answered(Answer given) {
     return new PageVisit(
-        leftAt, hints, isSolutionShown, given, outcome, revealedAt, isSkipped, moves);
+        leftAt, hints, isSolutionShown, given, outcome, revealedAt, isSkipped, moves, hasMistake);
   }
 
   PageVisit revealing(long position) {
     return new PageVisit(
-        leftAt, hints, isSolutionShown, answer, outcome, position, isSkipped, moves);
+        leftAt, hints, isSolutionShown, answer, outcome, position, isSkipped, moves, hasMistake);
   }
 
   PageVisit revealed(Outcome came) {
     return new PageVisit(
-        leftAt, hints, isSolutionShown, answer, came, revealedAt, isSkipped, moves);
+        leftAt, hints, isSolutionShown, answer, came, revealedAt, isSkipped, moves, hasMistake);
   }
 }

@@ -2,22 +2,26 @@ package hearsay.ui.model.lesson;
 
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.file.LessonFile;
+import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.teach.lesson.play.Progress;
+import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.Entry.LessonText;
 import hearsay.ui.model.work.SavedAttempt;
 import hearsay.ui.model.work.SavedAttempt.Seed;
 import hearsay.ui.model.work.SavedPages;
 import hearsay.ui.model.work.Work;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which attempt a lesson continues. A lesson is named by its key: the ID of a bundled
-/// lesson, or the absolute path of a file.
+/// Decides which attempt a lesson continues. A lesson is named by its [key][SavedAttempt#key].
 ///
 /// A lesson opens with the answers that were last worked on. So a new attempt takes their place
 /// only once it has an answer of its own, and a stray press hides no homework.
@@ -52,6 +56,50 @@ public record Attempts(Work work, @Nullable Seed assigned) {
   /// Returns the key of a lesson file.
   public static String key(Path file) {
     return file.toAbsolutePath().normalize().toString();
+  }
+
+  /// Returns the variants of a lesson as it is now. It blocks, and reads each variant once.
+  Variants variants(String key) {
+    var read = new HashMap<Long, LessonFile.Result>();
+    if (SavedAttempt.isPath(key)) {
+      return seed -> read.computeIfAbsent(seed, _ -> LessonFile.read(Path.of(key), seed));
+    }
+    var source =
+        SavedAttempt.isFile(key)
+            ? work.attempts(key).findFirst().flatMap(this::text)
+            : LessonLibrary.open().text(key);
+    var text = source.orElse("");
+    return seed ->
+        read.computeIfAbsent(seed, _ -> LessonFile.read(text, key + LessonFile.EXTENSION, seed));
+  }
+
+  /// Returns the entries that give a file the attempts at its lesson, wherever they were made, and
+  /// that part it from those at another lesson which once had its path.
+  List<Dated> refiled(String key, Variants variants) {
+    var atFiles = work.attempts().filter(it -> SavedAttempt.isFile(it.key())).toList();
+    if (!SavedAttempt.isPath(key) || atFiles.isEmpty()) {
+      return List.of();
+    }
+    var entries = new ArrayList<Dated>();
+    var any = variants.apply(atFiles.getFirst().seed().value()).lesson();
+    for (var attempt : any.isEmpty() ? List.<SavedAttempt>of() : atFiles) {
+      // The next millisecond replaces the entry, and keeps its place among the others.
+      long millis = work.millisOf(attempt) + 1;
+      boolean isHere = attempt.key().equals(key);
+      boolean isOther = attempt.version().isOtherThan(any.orElseThrow());
+      if (isHere && isOther) {
+        entries.add(
+            new Dated(millis, attempt.hasWork() ? attempt.withoutPath() : attempt.withdrawn()));
+      } else if (!isHere && !isOther && isAt(attempt, variants)) {
+        entries.add(new Dated(millis, attempt.withKey(key)));
+      }
+    }
+    return entries;
+  }
+
+  private static boolean isAt(SavedAttempt attempt, Variants variants) {
+    var variant = variants.apply(attempt.seed().value()).lesson();
+    return variant.filter(attempt.version()::isSameAs).isPresent();
   }
 
   /// Returns the assigned seed, or else `value`.
@@ -147,11 +195,17 @@ public record Attempts(Work work, @Nullable Seed assigned) {
         .map(Attempts::title);
   }
 
-  /// Returns the lesson files that have an attempt, the most recent first.
+  /// Returns the lesson files that have an attempt, the most recent first. A copy from another
+  /// computer is listed only if no file here has its text.
   public List<KeptFile> files() {
+    var local =
+        work.attempts()
+            .filter(it -> SavedAttempt.isPath(it.key()))
+            .map(it -> it.withoutPath().key())
+            .collect(Collectors.toSet());
     return work.attempts()
         .map(SavedAttempt::key)
-        .filter(SavedAttempt::isFile)
+        .filter(key -> SavedAttempt.isFile(key) && !local.contains(key))
         .distinct()
         .flatMap(key -> own(key).stream().limit(1))
         .map(it -> new KeptFile(it.key(), title(it)))

@@ -1,7 +1,9 @@
 package hearsay.ui.model.lesson;
 
+import hearsay.base.text.Texts;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.SavedAnswers;
+import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.work.SavedAttempt.Seed;
 import java.nio.file.Path;
@@ -14,13 +16,16 @@ import javafx.beans.property.StringProperty;
 public final class HandIn {
   private static final int MAX_NAME_CHARS = 50;
 
+  private final Captions captions;
   private final StringProperty student = new SimpleStringProperty("");
 
   private Seed seed = Seed.of(0);
 
   private Runnable onForgotten = () -> {};
 
-  HandIn() {}
+  HandIn(Captions captions) {
+    this.captions = captions;
+  }
 
   /// The name that the student has entered. It is kept until the window closes.
   public StringProperty studentProperty() {
@@ -30,6 +35,15 @@ public final class HandIn {
   /// Whether the student has entered a name, or has been given a seed on the command line.
   public boolean isNamed() {
     return !student.get().isBlank() || !seed.typed().isEmpty();
+  }
+
+  /// Runs `save` if the student has entered a name, and otherwise asks for it.
+  public void ifNamed(Runnable save) {
+    if (student.get().isBlank()) {
+      captions.showText(Texts.of(HandIn.class).phrase("work.name.first"));
+    } else {
+      save.run();
+    }
   }
 
   /// The seed that selected the variant of the current lesson.

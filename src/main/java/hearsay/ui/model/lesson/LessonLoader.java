@@ -6,21 +6,18 @@ import hearsay.run.Callback;
 import hearsay.run.RunController;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.file.LessonFile;
-import hearsay.teach.lesson.file.LessonLibrary;
-import hearsay.teach.lesson.file.Problem;
 import hearsay.ui.model.lesson.Attempts.Start;
 import hearsay.ui.model.lesson.Attempts.Variants;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.task.BackgroundWork;
 import hearsay.ui.model.work.SavedAttempt;
 import hearsay.ui.model.work.SavedAttempt.Seed;
+import hearsay.ui.model.work.StudentWork;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A background loader for built-in lessons and lesson files. Application thread only.
@@ -43,10 +40,12 @@ final class LessonLoader {
 
   private final BackgroundWork reading = new BackgroundWork();
   private final RunController run;
+  private final StudentWork work;
   private final Consumer<Notice> onError;
 
-  LessonLoader(RunController run, Consumer<Notice> onError) {
+  LessonLoader(RunController run, StudentWork work, Consumer<Notice> onError) {
     this.run = run;
+    this.work = work;
     this.onError = onError;
   }
 
@@ -55,18 +54,27 @@ final class LessonLoader {
   ///
   /// @param choice runs in the background
   void load(
-      String key, Function<Variants, Start> choice, Consumer<Loaded> found, Runnable otherwise) {
+      String key,
+      Attempts attempts,
+      BiFunction<Attempts, Variants, Start> choice,
+      Consumer<Loaded> found,
+      Runnable otherwise) {
     press(
         _ -> {
-          var variants = variants(key);
-          var start = choice.apply(variants);
+          var variants = attempts.variants(key);
+          var refiled = attempts.refiled(key, variants);
+          var start =
+              choice.apply(
+                  new Attempts(attempts.work().with(refiled), attempts.assigned()), variants);
           var read = variants.apply(start.seed().value());
           var watch = watch(key, start.seed());
           if (read.lesson().isPresent()) {
-            return () ->
-                found.accept(new Loaded(key, start, read.lesson().get(), read.text(), watch));
+            return () -> {
+              work.addAll(refiled);
+              found.accept(new Loaded(key, start, read.lesson().get(), read.text(), watch));
+            };
           }
-          var notice = refusal(key, read.problems());
+          var notice = refusal(key, read);
           return () -> {
             notice.ifPresent(onError);
             otherwise.run();
@@ -99,22 +107,15 @@ final class LessonLoader {
   }
 
   static @Nullable LessonWatch watch(String key, Seed seed) {
-    return SavedAttempt.isFile(key) ? new LessonWatch(Path.of(key), seed.value()).stamped() : null;
+    return SavedAttempt.isPath(key) ? new LessonWatch(Path.of(key), seed.value()).stamped() : null;
   }
 
-  /// Returns the variants of a lesson as it is now. It blocks, and reads each variant once.
-  static Variants variants(String key) {
-    var read = new HashMap<Long, LessonFile.Result>();
-    if (SavedAttempt.isFile(key)) {
-      return seed -> read.computeIfAbsent(seed, _ -> LessonFile.read(Path.of(key), seed));
+  private static Optional<Notice> refusal(String key, LessonFile.Result read) {
+    if (SavedAttempt.isFile(key) && !SavedAttempt.isPath(key) && read.text().isEmpty()) {
+      return Optional.empty(); // released settings kept no copy of the lesson
     }
-    var text = LessonLibrary.open().text(key).orElse("");
-    return seed ->
-        read.computeIfAbsent(seed, _ -> LessonFile.read(text, key + LessonFile.EXTENSION, seed));
-  }
-
-  private static Optional<Notice> refusal(String key, List<Problem> problems) {
-    if (SavedAttempt.isFile(key) && Files.notExists(Path.of(key))) {
+    var problems = read.problems();
+    if (SavedAttempt.isPath(key) && Files.notExists(Path.of(key))) {
       return Optional.of(
           Notice.warning(
               TEXTS.phrase("lesson.gone", new ProcessNames.Verbatim(key)),

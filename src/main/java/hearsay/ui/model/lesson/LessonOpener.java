@@ -52,7 +52,7 @@ public final class LessonOpener {
     this.captions = captions;
     this.notices = notices;
     this.work = work;
-    loader = new LessonLoader(run, notices::add);
+    loader = new LessonLoader(run, work, notices::add);
   }
 
   public Attempts attempts() {
@@ -99,8 +99,12 @@ public final class LessonOpener {
     if (current.text().isEmpty()) {
       same.run();
     } else {
-      var attempts = attempts();
-      loader.load(current.key(), it -> attempts.after(current.seed(), it), this::request, same);
+      loader.load(
+          current.key(),
+          attempts(),
+          (attempts, variants) -> attempts.after(current.seed(), variants),
+          this::request,
+          same);
     }
   }
 
@@ -124,7 +128,8 @@ public final class LessonOpener {
   /// @param file null for a bundled lesson
   public void play(Lesson wanted, @Nullable Path file, long seed) {
     var key = file == null ? wanted.id() : Attempts.key(file);
-    var variants = LessonLoader.variants(key);
+    var variants = attempts().variants(key);
+    work.addAll(attempts().refiled(key, variants));
     var start = attempts().resume(key, seed, variants);
     boolean isSameVariant = start.seed().value() == seed;
     var first =
@@ -147,7 +152,8 @@ public final class LessonOpener {
       var attempts = attempts();
       loader.load(
           key,
-          variants -> choice.apply(attempts, variants),
+          attempts,
+          choice,
           this::request,
           () -> {
             leadPast(key);

@@ -85,7 +85,7 @@ public record LessonSpeech(Lesson lesson, String language) {
           .limit(visit.hints())
           .forEach(hint -> lines.add(say("hint", text(hint))));
     } else {
-      lines.add(say(visit.isSolutionShown() ? "solved" : "done"));
+      lines.add(say(visit.isSolutionShown() ? "solved" : visit.hasMistake() ? "mistaken" : "done"));
     }
   }
 

@@ -64,7 +64,7 @@ public final class Lessons {
   private final StepCaption stepCaption;
   private final StudentWork work;
   private final LessonOpener opener;
-  private final HandIn handIn = new HandIn();
+  private final HandIn handIn;
   private final LessonStage stage;
   private final ModeSwitch modes;
   private final CourseContents contents;
@@ -114,6 +114,7 @@ public final class Lessons {
     this.comparison = comparison;
     this.captions = captions;
     stepCaption = new StepCaption(captions);
+    handIn = new HandIn(captions);
     opener = new LessonOpener(this, run, modes, choice, captions, notices, work);
     stage = new LessonStage(run, this::onReset);
     boxes = new LessonBoxes(stage::journal, this::commit);
@@ -172,7 +173,7 @@ public final class Lessons {
         : Optional.empty();
   }
 
-  /// Names the open lesson: the ID of a bundled lesson, or the path of a teacher's file.
+  /// Names the open lesson: the ID of a bundled lesson, or the key of a teacher's file.
   public Optional<String> key() {
     return Optional.ofNullable(open).map(Loaded::key);
   }
@@ -410,7 +411,7 @@ public final class Lessons {
       if (!isHeld(present.progress())) {
         unheldNanos = realNanos;
       }
-      present.pulse(realNanos);
+      present.pulse(realNanos, isPlaying());
       if (present.progress().pagesCompleted() != pagesLeft) {
         captions.withdraw(TEXTS.get("lesson.skipping"));
         comparison.follow(lesson(), present.progress());

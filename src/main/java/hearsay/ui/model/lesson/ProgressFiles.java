@@ -13,6 +13,8 @@ import hearsay.ui.model.mode.SaveDialogs;
 import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.StudentWork;
+import hearsay.ui.model.work.Work;
+import hearsay.ui.model.work.WorkCopy;
 import hearsay.ui.model.work.WorkLog;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -60,6 +62,7 @@ public final class ProgressFiles {
         file -> {
           var progress = study.progress(handIn.studentProperty().get().strip());
           var entries = work.get().entries();
+          var copy = WorkCopy.of(work.get());
           recordings.export(
               file,
               _ -> {
@@ -67,7 +70,7 @@ public final class ProgressFiles {
                     file,
                     out -> {
                       out.write((progress.text() + "\n").getBytes(UTF_8));
-                      out.write(WorkLog.bytes(entries, true));
+                      out.write(WorkLog.bytes(copy.entries(), true));
                     });
                 return "";
               },
@@ -80,17 +83,41 @@ public final class ProgressFiles {
 
   /// Reads a file, which blocks, and returns what adds it to the student's work.
   public Runnable load(Path file) throws IOException {
-    var copy =
-        WorkLog.atEndOf(TextFile.read(file, SavedProgress.MAX_BYTES).text())
-            .orElseThrow(() -> new IOException(TEXTS.get("work.cut")));
-    return () -> {
-      work.addAll(copy.entries());
-      if (copy.damage().isEmpty()) {
-        captions.showText(TEXTS.phrase("work.added"));
-      } else {
-        notices.add(
-            Notice.warning(TEXTS.phrase("work.partly"), TEXTS.phrase("work.damaged.remedy")));
-      }
-    };
+    var text = TextFile.read(file, SavedProgress.MAX_BYTES).text();
+    var log = WorkLog.atEndOf(text).orElseThrow(() -> new IOException(TEXTS.get("work.cut")));
+    // The files of earlier releases have the paths of another computer.
+    var copy = WorkCopy.of(Work.NONE.with(log.entries()));
+    boolean isWhole = log.damage().isEmpty() && hasStatedWork(text, copy);
+    if (!copy.hasAny()) {
+      throw new IOException(TEXTS.get(isWhole ? "work.none" : "work.unreadable"));
+    }
+    return () -> add(copy, isWhole);
+  }
+
+  /// Whether the copy has what the first part of its file lists. A cut between two lines leaves no
+  /// other trace.
+  private static boolean hasStatedWork(String text, Work copy) {
+    try {
+      return StudyPlan.progress(copy, "").isAsFarAs(SavedProgress.parse(text));
+    } catch (IOException _) {
+      return true; // a file from the store has no first part
+    }
+  }
+
+  private void add(Work copy, boolean isWhole) {
+    var before = WorkCopy.of(work.get());
+    work.addAll(copy.entries().stream().filter(it -> !before.contains(it.entry())).toList());
+    boolean isNew =
+        WorkCopy.of(work.get()).entries().stream()
+            .anyMatch(it -> it.entry().hasWork() && !before.contains(it.entry()));
+    if (!isWhole) {
+      notices.add(Notice.warning(TEXTS.phrase("work.partly"), TEXTS.phrase("work.partly.remedy")));
+    } else if (!isNew) {
+      captions.showText(TEXTS.phrase("work.known"));
+    } else {
+      work.afterSaving(() ->
+          captions.showText(
+              TEXTS.phrase(work.unsavedWork().isEmpty() ? "work.added" : "work.added.unsaved")));
+    }
   }
 }

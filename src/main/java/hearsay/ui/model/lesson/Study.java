@@ -12,9 +12,9 @@ import hearsay.ui.model.lesson.StudyPlan.Next;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.mode.ModeSwitch;
 import hearsay.ui.model.work.Entry.Place;
+import hearsay.ui.model.work.ProblemRows;
 import hearsay.ui.model.work.StudentWork;
 import hearsay.ui.model.work.Work;
-import java.util.LinkedHashMap;
 import java.util.Optional;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
@@ -34,6 +34,9 @@ public final class Study {
   private final ReadOnlyObjectWrapper<StudyPlan> plan = new ReadOnlyObjectWrapper<>();
   private long plannedMillis;
 
+  /// The part that was opened last, until the student works on it.
+  private @Nullable OpenedPart opened;
+
   public Study(
       Lessons lessons,
       TopicScenes scenes,
@@ -45,10 +48,9 @@ public final class Study {
     this.scenes = scenes;
     this.work = work;
     this.confirmation = confirmation;
-    work.property().subscribe(_ -> update());
+    work.property().subscribe(_ -> followWork());
     work.setOnErased(this::forgetOpenWork);
     lessons.viewProperty().subscribe((_, view) -> followLesson(view));
-    practice.attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
   }
 
   public ReadOnlyObjectProperty<StudyPlan> planProperty() {
@@ -98,8 +100,17 @@ public final class Study {
     }
   }
 
-  private void visit(CourseTopic topic, Part part) {
-    work.add(new Place(topic.id(), part.name(), ""));
+  private void followWork() {
+    var part = opened;
+    if (part != null && part.isWorkedOn().test(work())) {
+      opened = null;
+      work.add(part.place());
+    }
+    update();
+  }
+
+  private void visit(OpenedPart part) {
+    opened = part;
     lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
   }
 
@@ -107,13 +118,11 @@ public final class Study {
     // A review comes between other things, so the student's place stays where it was.
     if (view instanceof View.Playing(_, var progress) && !progress.isReview()) {
       var key = lessons.key().orElseThrow();
-      var topic = Course.ofLesson(key);
-      if (topic.isPresent()) {
-        visit(topic.get(), Part.TRY);
-      } else {
-        work.add(work().place().withOtherLesson(key));
-        lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
-      }
+      long now = work.nextMillis();
+      visit(
+          Course.ofLesson(key)
+              .map(topic -> OpenedPart.of(topic, Part.TRY, now))
+              .orElseGet(() -> OpenedPart.ofOtherLesson(key, work().place(), now)));
     }
     update();
   }
@@ -124,12 +133,6 @@ public final class Study {
     return attempt.progress().isComplete(attempt.lesson())
         && Score.of(attempt.lesson(), attempt.progress()).isFull()
         && visits.stream().mapToInt(PageVisit::hints).sum() == 0;
-  }
-
-  private void followProblem(Practice.@Nullable Attempt attempt) {
-    if (attempt != null && attempt.handout().problem() != null) {
-      visit(Course.ofProblems(practice.topic()), Part.PRACTISE);
-    }
   }
 
   /// Opens the next thing, or the course panel once every topic is ready.
@@ -144,7 +147,7 @@ public final class Study {
 
   /// Opens a part where it was left.
   public void open(CourseTopic topic, Part part) {
-    visit(topic, part);
+    visit(OpenedPart.of(topic, part, work.nextMillis()));
     switch (part) {
       case WATCH ->
           scenes.open(topic, plan.get().of(topic).firstUnwatched() % topic.scenes().size());
@@ -156,6 +159,7 @@ public final class Study {
   /// Opens the scene that explains the open problem. *Continue* then returns to the problem.
   public void explainProblem() {
     var topic = Course.ofProblems(practice.topic());
+    opened = null;
     work.add(new Place(topic.id(), StudyPlan.LEFT_PROBLEM, ""));
     scenes.open(topic, topic.scenes().size() - 1);
   }
@@ -190,7 +194,7 @@ public final class Study {
     if (standing.isReady()) {
       return STUDY.get("ready", topic.title(), plan.get().readyTopics(), Course.TOPICS.size());
     }
-    int problems = StudyPlan.PROBLEMS_IN_A_ROW - standing.problemsInARow();
+    int problems = ProblemRows.NEEDED - standing.problemsInARow();
     if (standing.isPassed()) {
       return STUDY.get("needs.problems", problems);
     }
@@ -221,6 +225,7 @@ public final class Study {
   }
 
   private void forgetOpenWork() {
+    opened = null;
     lessons.forget();
     practice.forget();
     scenes.forget();
@@ -228,12 +233,6 @@ public final class Study {
 
   /// Returns what *Save my progress* writes.
   public SavedProgress progress(String student) {
-    var topics = new LinkedHashMap<String, SavedProgress.Readiness>();
-    plan.get().topics().forEach(it -> topics.put(it.topic().id(), it.readiness()));
-    var attempts =
-        work().distinctAnswered().stream()
-            .map(it -> new SavedProgress.Attempt(it.answers(student), it.seed().typed()))
-            .toList();
-    return new SavedProgress(student, topics, attempts);
+    return StudyPlan.progress(work(), student);
   }
 }

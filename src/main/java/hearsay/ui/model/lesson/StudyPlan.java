@@ -3,15 +3,17 @@ package hearsay.ui.model.lesson;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.course.CourseTopic.Part;
+import hearsay.teach.lesson.grade.SavedProgress;
 import hearsay.teach.lesson.grade.SavedProgress.Readiness;
 import hearsay.ui.model.work.Entry;
 import hearsay.ui.model.work.Entry.Fact;
 import hearsay.ui.model.work.Entry.Place;
+import hearsay.ui.model.work.ProblemRows;
 import hearsay.ui.model.work.SavedAttempt;
 import hearsay.ui.model.work.SavedProblem;
 import hearsay.ui.model.work.Work;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,9 +22,6 @@ import java.util.stream.Stream;
 
 /// Where a student stands in each topic of the [Course], and what *Continue* opens.
 public record StudyPlan(List<Standing> topics, Next next) {
-  /// How many problems in a row a topic needs.
-  public static final int PROBLEMS_IN_A_ROW = 2;
-
   /// How long missed questions wait if the student finishes no other lesson or problem.
   static final Duration REVIEW_DELAY = Duration.ofMinutes(10);
 
@@ -34,7 +33,7 @@ public record StudyPlan(List<Standing> topics, Next next) {
   /// @param firstUnwatched the index of a scene; their number if all have been watched
   /// @param isPassed whether each page of the lesson has been done without a mistake or help
   /// @param missed the number of pages that are to be asked again
-  /// @param problemsInARow those solved unaided, up to [#PROBLEMS_IN_A_ROW]
+  /// @param problemsInARow those solved unaided, up to [ProblemRows#NEEDED]
   /// @param isBegun whether the student has watched a scene or given an answer
   public record Standing(
       CourseTopic topic,
@@ -47,7 +46,7 @@ public record StudyPlan(List<Standing> topics, Next next) {
       return switch (part) {
         case WATCH -> firstUnwatched == topic.scenes().size();
         case TRY -> isPassed;
-        case PRACTISE -> topic.problems().isEmpty() || problemsInARow == PROBLEMS_IN_A_ROW;
+        case PRACTISE -> topic.problems().isEmpty() || problemsInARow == ProblemRows.NEEDED;
       };
     }
 
@@ -106,12 +105,8 @@ public record StudyPlan(List<Standing> topics, Next next) {
   private static Standing standing(CourseTopic topic, Work work) {
     Predicate<CourseTopic.Scene> isWatched = it -> work.has(Fact.Kind.WATCHED, it.id());
     var lesson = topic.lesson();
-    var problems =
-        topic.problems().stream()
-            .flatMap(kind -> work.problems().filter(it -> it.topic().equals(kind.keyword())))
-            .toList();
     boolean isPassed = work.hasPassed(lesson);
-    int inARow = work.has(Fact.Kind.PRACTISED, topic.id()) ? PROBLEMS_IN_A_ROW : inARow(problems);
+    int inARow = ProblemRows.length(work, topic);
     return new Standing(
         topic,
         (int) topic.scenes().stream().takeWhile(isWatched).count(),
@@ -123,22 +118,18 @@ public record StudyPlan(List<Standing> topics, Next next) {
             || topic.scenes().stream().anyMatch(isWatched)
             || work.hasCompleted(lesson)
             || work.answered(lesson).findAny().isPresent()
-            || problems.stream().anyMatch(Entry::hasWork));
+            || work.problems().anyMatch(it -> it.isOf(topic) && it.hasWork()));
   }
 
-  /// Counts the different problems solved since the last one that needed help. A later mistake does
-  /// not take back a full row.
-  private static int inARow(List<SavedProblem> newestFirst) {
-    var seen = new HashSet<String>();
-    int row = 0;
-    for (var problem : newestFirst.reversed()) {
-      if (problem.isHelped()) {
-        row = 0;
-      } else if (problem.isSolved() && seen.add(problem.problem()) && ++row == PROBLEMS_IN_A_ROW) {
-        break;
-      }
-    }
-    return row;
+  /// Returns what a progress file tells the grader about some work.
+  static SavedProgress progress(Work work, String student) {
+    var topics = new LinkedHashMap<String, Readiness>();
+    Course.TOPICS.forEach(it -> topics.put(it.id(), standing(it, work).readiness()));
+    var attempts =
+        work.distinctAnswered().stream()
+            .map(it -> new SavedProgress.Attempt(work.corrected(it, student), it.seed().typed()))
+            .toList();
+    return new SavedProgress(student, topics, attempts);
   }
 
   /// A missed question returns once something else has come between, so that the answer just shown
@@ -158,8 +149,9 @@ public record StudyPlan(List<Standing> topics, Next next) {
         work.problems().filter(SavedProblem::isSolved));
   }
 
-  /// The part last opened comes first, then the missed questions that are due, then the rest of
-  /// that part's topic and the topics after it, and at last the other missed questions.
+  /// The part last worked on comes first, then the missed questions that are due, and the rest of
+  /// that part's topic. Then come the earlier topics that were begun, the later topics, and at last
+  /// the other missed questions.
   private static Next next(List<Standing> topics, Place place, Predicate<Standing> isDue) {
     int last = Course.withId(place.topic()).map(Course.TOPICS::indexOf).orElse(0);
     var current = topics.get(last);
@@ -175,9 +167,11 @@ public record StudyPlan(List<Standing> topics, Next next) {
         IntStream.range(last, last + topics.size())
             .mapToObj(index -> topics.get(index % topics.size()))
             .toList();
+    var left = topics.stream().limit(last).filter(Standing::isBegun);
     return Stream.<Stream<? extends Next>>of(
             inOrder.stream().filter(isDue).map(it -> new Next.Review(it.topic)),
-            inOrder.stream()
+            Stream.of(Stream.of(current), left, inOrder.stream())
+                .flatMap(it -> it)
                 .flatMap(
                     it -> it.openPart().map(part -> new Next.InTopic(it.topic, part)).stream()),
             inOrder.stream().filter(it -> it.missed > 0).map(it -> new Next.Review(it.topic)))

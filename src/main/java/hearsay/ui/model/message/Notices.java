@@ -52,11 +52,10 @@ public final class Notices {
     shown.remove(notice);
   }
 
-  /// Shows a notice, unless one with the same text is already shown.
+  /// Shows a notice as the newest, in place of one with the same text. So a refusal that is
+  /// repeated is seen and heard again.
   public void add(Notice notice) {
-    if (shown.stream().anyMatch(other -> other.text().equals(notice.text()))) {
-      return;
-    }
+    shown.removeIf(other -> other.text().equals(notice.text()));
     if (shown.size() == MAX_NOTICES) {
       shown.removeFirst();
     }

@@ -31,8 +31,8 @@ public sealed interface Entry
   /// @param millis since the epoch, but later than every entry that its window knew of
   record Dated(long millis, Entry entry) {}
 
-  /// Something that holds for good. Those about lessons and topics come only from released
-  /// settings, because the others follow from the attempts and problems.
+  /// Something that holds for good. Those about lessons come only from released settings, because
+  /// the others follow from the attempts.
   record Fact(Kind kind, String name) implements Entry {
     public enum Kind {
       /// A scene was watched to its end.
@@ -82,9 +82,10 @@ public sealed interface Entry
     }
   }
 
-  /// The part of a topic that was opened last. A name that the course does not know has no effect.
+  /// The part of a topic that was last worked on. A name that the course does not know has no
+  /// effect.
   ///
-  /// @param otherLesson the key of a lesson outside the topics, if one was opened since
+  /// @param otherLesson the key of a lesson outside the topics, if one was worked on since
   record Place(String topic, String part, String otherLesson) implements Entry {
     public static final Place NONE = new Place("", "", "");
 

@@ -6,6 +6,7 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.LessonHash;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.grade.SavedAnswers.Result;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// An attempt at a lesson as the student left it. It can be scored and handed in without its
 /// lesson.
 ///
-/// @param key the ID of a bundled lesson, or the absolute path of a lesson file
+/// @param key the ID of a bundled lesson, the absolute path at which a lesson file was last opened,
+///   or a name [without that path][#withoutPath]
 /// @param review the pages that are asked again, counted from 1; empty for the whole lesson
 /// @param workedMillis when the student last answered a question or did a task; 0 if never
 /// @param pages the pages entered. Unless the attempt is finished, it continues on the last one. An
@@ -31,6 +33,8 @@ public record SavedAttempt(
     long workedMillis,
     List<Page> pages)
     implements Entry {
+  /// No absolute path begins like this.
+  private static final String NO_PATH = "lesson-file/";
 
   /// The variant of a lesson that was played.
   ///
@@ -52,6 +56,20 @@ public record SavedAttempt(
           LessonHash.of(lesson),
           LessonHash.withoutWording(lesson),
           text.id());
+    }
+
+    /// Whether a variant is certainly of another lesson. Released settings kept no ID.
+    public boolean isOtherThan(Lesson variant) {
+      return !steps.isEmpty() && !lesson.equals(variant.id());
+    }
+
+    /// Whether a variant is this one, wherever its file is. Its words or its title may have been
+    /// corrected. An ID alone is not enough, because copies of a lesson keep it.
+    public boolean isSameAs(Lesson variant) {
+      return !isOtherThan(variant)
+          && fits(variant)
+          && (hash.equals(LessonHash.of(variant))
+              || !Collections.disjoint(title.values(), variant.title().byLanguage().values()));
     }
 
     /// Whether a variant asks and does the same, even if in other words.
@@ -101,8 +119,12 @@ public record SavedAttempt(
       rightOptions = List.copyOf(rightOptions);
     }
 
+    private boolean isOwn() {
+      return answer != null || work.result() == Result.DONE || work.result() == Result.WRONG;
+    }
+
     private boolean earnsPoint() {
-      return work.result() == Result.CORRECT || work.result() == Result.DONE;
+      return work.result().earnsPoint();
     }
   }
 
@@ -118,6 +140,23 @@ public record SavedAttempt(
   /// Whether a key names a file, and not a bundled lesson.
   public static boolean isFile(String key) {
     return key.contains("/") || key.contains("\\");
+  }
+
+  /// Whether a key says where a lesson's file is.
+  public static boolean isPath(String key) {
+    return isFile(key) && !key.startsWith(NO_PATH);
+  }
+
+  public SavedAttempt withKey(String nextKey) {
+    return new SavedAttempt(id, nextKey, version, seed, review, isFinished, workedMillis, pages);
+  }
+
+  /// Returns this attempt under a key that says nothing about any computer. Until its lesson's file
+  /// is opened, it continues with the stored [Entry.LessonText].
+  public SavedAttempt withoutPath() {
+    return isFile(key)
+        ? withKey(NO_PATH + (version.text.isEmpty() ? version.hash : version.text))
+        : this;
   }
 
   public SavedAttempt with(String nextId, long nextWorkedMillis) {
@@ -146,7 +185,7 @@ public record SavedAttempt(
         .filter(number -> isFinished || number < pages.size() || page(number).answer != null);
   }
 
-  private IntStream tasks() {
+  IntStream tasks() {
     return closedPages().filter(number -> page(number).work.result() != Result.READ);
   }
 
@@ -157,17 +196,16 @@ public record SavedAttempt(
   /// Returns the questions that the student has answered, and the tasks done without *Show me* or
   /// *Skip*.
   public List<Integer> ownPages() {
-    return tasks().filter(it -> page(it).answer != null || page(it).earnsPoint()).boxed().toList();
+    return tasks().filter(it -> page(it).isOwn()).boxed().toList();
+  }
+
+  List<Integer> earnedPages() {
+    return tasks().filter(it -> page(it).earnsPoint()).boxed().toList();
   }
 
   /// Returns the pages with a mistake or help. A hint costs no point, but is help.
   public List<Integer> missedPages() {
     return tasks().filter(it -> !page(it).earnsPoint() || page(it).hints > 0).boxed().toList();
-  }
-
-  Entry.Score score() {
-    int points = (int) tasks().filter(number -> page(number).earnsPoint()).count();
-    return new Entry.Score(key, points, (int) tasks().count());
   }
 
   /// Whether `other` continues this attempt, and so has all of its answers.
@@ -184,6 +222,7 @@ public record SavedAttempt(
 
   private static boolean isSameAnswer(Page one, Page other) {
     return Objects.equals(one.answer, other.answer)
+        && (other.earnsPoint() || !one.earnsPoint())
         && one.work.reason().equals(other.work.reason());
   }
 

@@ -103,7 +103,8 @@ public final class SavedPages {
         outcome,
         0,
         page.work().isSkipped(),
-        page.moves());
+        page.moves(),
+        answer == null && page.work().result() == SavedAnswers.Result.WRONG);
   }
 
   /// Reads an answer. `firstOption` is 0 for a correct answer, because no option may be correct.

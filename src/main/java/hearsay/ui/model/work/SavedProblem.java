@@ -2,6 +2,7 @@ package hearsay.ui.model.work;
 
 import static java.util.Objects.requireNonNull;
 
+import hearsay.teach.course.CourseTopic;
 import java.util.List;
 
 /// A generated practice problem as the student left it.
@@ -29,6 +30,10 @@ public record SavedProblem(
   /// Is equal for every opening of the same problem.
   public String problem() {
     return topic + " " + difficulty + " " + seed;
+  }
+
+  public boolean isOf(CourseTopic courseTopic) {
+    return courseTopic.problems().filter(it -> it.keyword().equals(topic)).isPresent();
   }
 
   public boolean isSolvedUnaided() {

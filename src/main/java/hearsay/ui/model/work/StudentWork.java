@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -38,10 +39,14 @@ public final class StudentWork {
     /// The store has all the work.
     default void onSaved() {}
 
-    /// Work may be missing, because a part of the store could not be read.
+    /// Work may be lost, because a file is damaged. The same damage is reported once.
     default void onDamaged() {}
 
+    /// Work may be missing, because the store or a part of it could not be read this time.
     default void onUnread(String reason) {}
+
+    /// The whole store has been read.
+    default void onRead() {}
 
     default void onNotErased(String reason) {}
   }
@@ -102,25 +107,38 @@ public final class StudentWork {
     isSaving = false;
   }
 
-  /// Reads the store, to which other windows may have added.
+  /// Reads the store, to which other windows may have added, and saves again what it has lost.
   public void refresh() {
     wantsRead = true;
     startJob();
   }
 
   private void take(Contents contents) {
-    if (contents.wasErased()) {
-      unsaved.clear();
-      isSaving = false;
+    if (contents.erasedMillis() > 0) {
+      unsaved.values().removeIf(it -> it.millis() <= contents.erasedMillis());
+      checkSaved();
       onErased.run();
     }
-    work.set((contents.wasErased() ? Work.NONE : get()).with(contents.entries()));
+    wantsWrite = true;
+    set(kept(contents), Set.copyOf(contents.entries()));
+    if (contents.unread().isEmpty()) {
+      listener.onRead();
+    } else {
+      listener.onUnread(contents.unread());
+    }
     var news = new TreeSet<>(contents.damaged());
     news.removeIf(it -> get().has(Entry.Fact.Kind.DAMAGE_TOLD, it));
     if (!news.isEmpty()) {
       listener.onDamaged();
       news.forEach(it -> add(new Entry.Fact(Entry.Fact.Kind.DAMAGE_TOLD, it)));
     }
+  }
+
+  /// Returns the work after a read. An erasure ends all that the window knew before it.
+  private Work kept(Contents contents) {
+    long erased = contents.erasedMillis();
+    var later = unsaved.values().stream().filter(it -> it.millis() > erased).toList();
+    return (erased == 0 ? get() : Work.NONE.with(later)).with(contents.entries());
   }
 
   /// Returns the time of the next entry, which is later than all others even if the clock is not.
@@ -139,11 +157,14 @@ public final class StudentWork {
 
   /// Stores entries with their own times, such as those of a copy.
   public void addAll(List<Dated> entries) {
-    var next = get().with(entries);
+    set(get().with(entries), Set.copyOf(get().entries()));
+  }
+
+  /// Takes `next` as the work, and saves all of it but the entries that need no saving.
+  private void set(Work next, Set<Dated> settled) {
     if (store != null) {
-      for (var dated : entries) {
-        if (next.contains(dated.entry()) && !get().contains(dated.entry())) {
-          unsaved.put(dated.entry().id(), dated);
+      for (var dated : next.entries()) {
+        if (!settled.contains(dated) && !dated.equals(unsaved.put(dated.entry().id(), dated))) {
           isSaving |= dated.entry().hasWork();
           wantsWrite = true;
         }
@@ -220,6 +241,9 @@ public final class StudentWork {
       var batch = List.copyOf(unsaved.values());
       start(
           () -> {
+            if (target.hasShrunk()) {
+              return this::readBeforeWriting;
+            }
             target.append(batch);
             return () -> onWritten(batch);
           },
@@ -231,8 +255,17 @@ public final class StudentWork {
     job = new Job(disk.submit(task), failed);
   }
 
+  private void readBeforeWriting() {
+    wantsRead = true;
+    wantsWrite = true;
+  }
+
   private void onWritten(List<Dated> batch) {
     batch.forEach(it -> unsaved.remove(it.entry().id(), it));
+    checkSaved();
+  }
+
+  private void checkSaved() {
     if (unsavedWork().isEmpty()) {
       isSaving = false;
       listener.onSaved();
@@ -279,12 +312,12 @@ public final class StudentWork {
   public void close() {
     var target = store;
     store = null;
-    if (target != null && (job != null || !unsaved.isEmpty())) {
-      var batch = List.copyOf(unsaved.values());
+    if (target != null) {
       disk.submit(
               () -> {
+                var batch = target.hasShrunk() ? lacking(target.read()) : unsaved.values();
                 if (!batch.isEmpty()) {
-                  target.append(batch);
+                  target.append(List.copyOf(batch));
                 }
                 return true;
               })
@@ -293,5 +326,10 @@ public final class StudentWork {
           .join();
     }
     disk.close();
+  }
+
+  private List<Dated> lacking(Contents contents) {
+    var stored = Set.copyOf(contents.entries());
+    return kept(contents).entries().stream().filter(it -> !stored.contains(it)).toList();
   }
 }

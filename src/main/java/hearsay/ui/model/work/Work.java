@@ -1,5 +1,6 @@
 package hearsay.ui.model.work;
 
+import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.ui.model.work.Entry.Dated;
 import hearsay.ui.model.work.Entry.Fact;
 import hearsay.ui.model.work.Entry.Place;
@@ -38,11 +39,23 @@ public final class Work {
     attemptsByKey = attempts().collect(Collectors.groupingBy(SavedAttempt::key));
   }
 
-  /// Returns this work and the entries. Of those with one ID, the newest stays.
+  /// Returns this work and the entries. Of those with one ID, the newest stays. A topic that is
+  /// ready in either is ready in the result.
   public Work with(Collection<Dated> more) {
-    var all = new HashMap<>(entries);
-    more.forEach(it -> all.merge(it.entry().id(), it, (a, b) -> b.millis() > a.millis() ? b : a));
+    var added = merge(Map.of(), more);
+    var all = merge(entries, added.values());
+    if (more.stream().anyMatch(it -> it.entry() instanceof SavedProblem)) {
+      Stream.of(added.values(), List.copyOf(all.values()))
+          .flatMap(ProblemRows::facts)
+          .forEach(it -> all.putIfAbsent(it.entry().id(), it));
+    }
     return all.equals(entries) ? this : new Work(all);
+  }
+
+  private static Map<String, Dated> merge(Map<String, Dated> some, Collection<Dated> more) {
+    var all = new HashMap<>(some);
+    more.forEach(it -> all.merge(it.entry().id(), it, (a, b) -> b.millis() > a.millis() ? b : a));
+    return all;
   }
 
   /// Returns every entry, the newest first.
@@ -122,13 +135,27 @@ public final class Work {
     return has(Fact.Kind.COMPLETED, key) || bestScore(key).isPresent();
   }
 
-  /// Returns the best of a lesson's scores that have the same total as the latest.
+  /// Returns the answers of an attempt, with the corrections that its reviews have made.
+  public SavedAnswers corrected(SavedAttempt whole, String student) {
+    var missed = whole.missedPages();
+    var pages =
+        attempts(whole.key())
+            .filter(it -> !it.isWhole() && it.workedMillis() > whole.workedMillis())
+            .filter(it -> missed.containsAll(it.review()))
+            .flatMap(it -> it.earnedPages().stream())
+            .toList();
+    return whole.answers(student).corrected(pages::contains);
+  }
+
+  private Score score(SavedAttempt whole) {
+    return new Score(whole.key(), corrected(whole, "").points(), (int) whole.tasks().count());
+  }
+
+  /// Returns the best of a lesson's [#corrected] scores that have the same total as the latest.
   public Optional<Score> bestScore(String key) {
     var scores =
         Stream.concat(
-                attempts(key)
-                    .filter(it -> it.isWhole() && it.isFinished())
-                    .map(SavedAttempt::score),
+                attempts(key).filter(it -> it.isWhole() && it.isFinished()).map(this::score),
                 all(Score.class).filter(it -> it.lesson().equals(key)))
             .toList();
     return scores.stream()

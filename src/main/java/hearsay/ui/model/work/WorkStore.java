@@ -10,9 +10,10 @@ public interface WorkStore {
   /// What a store holds.
   ///
   /// @param entries several may have the same ID
-  /// @param damaged names what could not be read. The same damage keeps its name.
-  /// @param wasErased whether another window has erased the store since this one last used it
-  record Contents(List<Dated> entries, Set<String> damaged, boolean wasErased) {
+  /// @param damaged names the damage in the files that were read. The same damage keeps its name.
+  /// @param unread why a file could not be read this time; empty if all were read
+  /// @param erasedMillis when another window erased the store, if that is news to this one; or 0
+  record Contents(List<Dated> entries, Set<String> damaged, String unread, long erasedMillis) {
     public Contents {
       entries = List.copyOf(entries);
       damaged = Set.copyOf(damaged);
@@ -21,6 +22,10 @@ public interface WorkStore {
 
   /// Reads the work of all windows. A damaged entry costs no other.
   Contents read() throws IOException;
+
+  /// Whether something that this window has read or written has gone since, so that only a new
+  /// [#read] tells what the store lacks. It costs much less than that read.
+  boolean hasShrunk();
 
   /// Returns once the entries are durable. A failure leaves all earlier entries intact.
   void append(List<Dated> entries) throws IOException;

@@ -134,4 +134,14 @@ class BestAttemptTest {
     assertThat(warnings).containsExactly(TEXTS.get("version.reworded", "a.txt"));
     assertThat(brief(marksOfFolder(new Homework(REVISED)))).isEqualTo("???");
   }
+
+  @Test
+  void pageThatAReviewCorrectedIsMetAndMakesItsAttemptTheBest() throws IOException {
+    var reviewed = attempt(QUIZ, 0, "- 4/5 T 1/6").answers().corrected(page -> page == 2);
+
+    var marks =
+        marks(new Homework(Quiz::lesson), attempt(QUIZ, 0, "- 5"), new Attempt(reviewed, ""));
+
+    assertThat(brief(marks)).isEqualTo("++x");
+  }
 }

@@ -43,7 +43,7 @@ class SavedProgressTest {
     assertThat(progress.topics().values())
         .startsWith(Readiness.READY, Readiness.BEGUN, Readiness.NOT_BEGUN);
     assertThat(progress.attempts()).map(it -> it.answers().points()).containsExactly(0, 3);
-    assertThat(progress.text()).isEqualTo(sample());
+    assertThat(progress.text()).isEqualTo(sample().replace("format 1", "format 2"));
   }
 
   @Test
@@ -106,14 +106,14 @@ class SavedProgressTest {
     "Result: done, Result: fine, progress.damaged",
     "checksum, '', progress.cut_off",
     "Attempt 2, 'Hearsay progress, format 1', progress.several",
-    "format 1, format 2, progress.format"
+    "format 1, format 3, progress.format"
   })
   void changedFileIsRefusedWithTheReason(String from, String to, String key) throws IOException {
     var text = sample();
 
     assertThatIOException()
         .isThrownBy(() -> SavedProgress.parse(text.replace(from, to)))
-        .withMessage(TEXTS.get(key, "2"));
+        .withMessage(TEXTS.get(key, "3"));
   }
 
   @ParameterizedTest

@@ -31,6 +31,7 @@ class ScoreTest {
     "skipped, right,           done,    right,   3, [],        false",
     "done,    right,           hinted,  right,   3, [],        false",
     "done,    right then skip, done,    right,   3, [],        false",
+    "done,    right,           mistaken, right,  2, [3],       false",
     "done,    wrong,           done,    right,   2, [2],       false",
     "done,    right,           shown,   right,   2, [3],       true",
     "done,    right,           skipped, wrong,   1, '[3, 4]',  true",
@@ -64,7 +65,8 @@ class ScoreTest {
       case "done" -> new PageVisit(0, 0, false, null, null);
       case "hinted" -> new PageVisit(0, 1, false, null, null);
       case "shown" -> new PageVisit(0, 0, true, null, null);
-      case "skipped" -> new PageVisit(0, 0, false, null, null, 0, true, 0);
+      case "skipped" -> new PageVisit(0, 0, false, null, null, 0, true, 0, false);
+      case "mistaken" -> new PageVisit(0, 0, false, null, null, 0, false, 0, true);
       case "right" -> answered(5, false);
       case "right then skip" -> answered(5, true);
       case "wrong" -> answered(6, false);
@@ -75,7 +77,7 @@ class ScoreTest {
   private static PageVisit answered(int number, boolean isSkipped) {
     var answer = new PageVisit.Answer(count(number), "");
     var outcome = new PageVisit.Outcome(KEY, KEY.accepts(count(number)), LocalizedText.NONE);
-    return new PageVisit(0, 0, false, answer, outcome, 0, isSkipped, 0);
+    return new PageVisit(0, 0, false, answer, outcome, 0, isSkipped, 0, false);
   }
 
   private static Value count(int number) {

@@ -6,6 +6,7 @@ import hearsay.cluster.MemoryHost;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Command;
+import hearsay.journal.event.Step;
 import hearsay.teach.course.CourseTopic;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.Page.Task;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /// A student with empty settings, who answers and presses *Next* and *Continue*, in virtual time.
@@ -102,7 +104,7 @@ final class CourseStudent implements AutoCloseable {
         if (effort == Effort.HINTS) {
           lessons.hint();
         }
-        turn.solution().forEach(this::perform);
+        perform(turn.solution());
       } else if (page.task() instanceof Task.Question question) {
         answers.add(key.right());
         boolean isWrong = errs && question.form() == Page.Form.NUMBER;
@@ -119,6 +121,30 @@ final class CourseStudent implements AutoCloseable {
     }
     assertThat(errs).as("%s has no number to get wrong", lesson.id()).isFalse();
     return answers;
+  }
+
+  /// A solution that resets the links passes through states that are mistakes, so it is one move.
+  private void perform(List<Command> solution) {
+    if (solution.stream().allMatch(it -> it instanceof Step.Cut || isHeal(it))) {
+      model
+          .gate()
+          .command(
+              solution.toString(),
+              cluster -> {
+                for (var step : solution) {
+                  StepRunner.perform(cluster, step);
+                }
+                return solution;
+              },
+              _ -> {});
+      lab.pulse();
+    } else {
+      solution.forEach(this::perform);
+    }
+  }
+
+  private static boolean isHeal(Command command) {
+    return Page.Control.of(command).equals(Optional.of(Page.Control.HEAL));
   }
 
   /// Makes a move of a task with the controls that the lesson has unlocked.

@@ -14,6 +14,7 @@ import hearsay.ui.model.SmallLesson;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -167,6 +168,57 @@ class LessonBackTest {
     next();
 
     assertThat(total()).as("the solution is the lesson's own command").isEqualTo(4);
+  }
+
+  @Test
+  void flaggedMistakeIsSpokenAndCountsAfterBackAndAfterLeaving() throws IOException {
+    var said = new ArrayList<String>();
+    model.announcer().lineProperty().subscribe((_, line) -> said.add(line));
+    playToTheTask(false);
+    var key = lessons.key().orElseThrow();
+    increment("n2");
+    lab.until(() -> said.stream().anyMatch(it -> it.contains("Not n2.")));
+
+    back();
+    lessons.close();
+    lab.pulse();
+    lessons.opener().resume(key);
+    played.until(Phase.TURN);
+    model.operations().operate("n1", 2);
+    played.until(Phase.READY);
+
+    assertThat(model.work().get().toReview(key).orElseThrow().missedPages()).contains(2);
+  }
+
+  @Test
+  void mistakeThatWasNotShownOrCameAfterTheGoalDoesNotCount() throws IOException {
+    playToTheTask(false);
+    lessons.toggle();
+    lab.pulse();
+    increment("n2");
+    assertThat(((Lessons.View.Playing) lessons.openView()).progress().visits())
+        .noneMatch(PageVisit::hasMistake);
+
+    model.operations().operate("n1", 1);
+    lab.until(() -> ((Lessons.View.Playing) lessons.openView()).progress().phase() == Phase.READY);
+    lessons.toggle();
+    lab.until(() -> lessons.mistakeProperty().get().equals("Not n2."));
+
+    assertThat(visit(1).hasMistake()).isFalse();
+  }
+
+  @Test
+  void mistakeThatHoldsBeforeTheFirstMoveIsNotTheStudents() throws IOException {
+    var pages = PAGES.formatted("").replace("clicks(n2) > 0", "total < 4");
+    played.open(
+        SmallLesson.of("nodes: 2, hop: 0 ms", pages.substring(pages.indexOf("- say: Reach"))),
+        Phase.TURN);
+    assertThat(lessons.mistakeProperty().get()).isNotEmpty();
+
+    model.operations().operate("n1", 3);
+    played.until(Phase.READY);
+
+    assertThat(visit(0).hasMistake()).isFalse();
   }
 
   private void playToTheTask(boolean isManual) throws IOException {

@@ -110,7 +110,8 @@ class SavedPagesTest {
         List.of(
             new PageVisit(0, 2, false, wrong, new PageVisit.Outcome(key, false, feedback)),
             new PageVisit(0, 0, true, right, new PageVisit.Outcome(key, true, none)),
-            new PageVisit(0, 0, false, null, new PageVisit.Outcome(key, false, none), 0, true, 3),
+            new PageVisit(
+                0, 0, false, null, new PageVisit.Outcome(key, false, none), 0, true, 3, false),
             new PageVisit(0, 0, false, wrong, null));
     return new Progress(3, Phase.ENTERING, visits, false, false, List.of());
   }

@@ -177,6 +177,19 @@ class StudyPlanTest {
   }
 
   @Test
+  void topicThatWasLeftComesBeforeThoseAfterADetour() {
+    var second = Course.TOPICS.get(1);
+    var fifth = Course.TOPICS.get(4);
+    stored.add(new Fact(Fact.Kind.WATCHED, second.scenes().getFirst().id()));
+    visit(fifth, Part.TRY, "");
+    assertThat(plan().next()).isEqualTo(new Next.InTopic(fifth, Part.TRY));
+
+    pass(fifth);
+
+    assertThat(plan().next()).isEqualTo(new Next.InTopic(second, Part.TRY));
+  }
+
+  @Test
   void otherLessonComesFirstOnlyWhileItIsUnfinished() {
     stored.add(SampleAttempts.of("begun", "c.", 1));
     stored.add(SampleAttempts.of("finished", "cc", 1));

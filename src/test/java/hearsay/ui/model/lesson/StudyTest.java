@@ -76,13 +76,39 @@ class StudyTest {
     assertThat(student.plan().next())
         .as("back from the review")
         .isEqualTo(new Next.InTopic(lamport, Part.PRACTISE));
-    assertThat(study.progress("Ada").attempts()).as("reviews are not handed in").hasSize(2);
+    assertThat(study.progress("Ada").attempts())
+        .as("a review is handed in with its attempt")
+        .extracting(it -> it.answers().lesson() + " " + it.answers().points())
+        .hasSize(2)
+        .contains(MERGING.lesson() + " " + first.size());
 
     study.open(MERGING, Part.PRACTISE);
     student.until(() -> student.study.practice().attemptProperty().get() != null);
     student.study.practice().another();
     student.solve(/* errs= */ true);
     assertThat(student.plan().of(MERGING).isReady()).as("after a later mistake").isTrue();
+  }
+
+  @Test
+  void neitherALookAtAnotherPartNorFreePracticeChangesWhereContinueLeads() {
+    var second = Course.TOPICS.get(1);
+    var lamport = Course.withId("lamport").orElseThrow();
+    study.open(second, Part.WATCH);
+    student.watch(second);
+    var next = new Next.InTopic(second, Part.TRY);
+
+    for (var part : lamport.parts()) {
+      study.open(lamport, part);
+      student.until(() -> !study.practice().isLoading());
+      assertThat(student.plan().next()).as("after %s", part).isEqualTo(next);
+    }
+    student.lessons.opener().resume("corner");
+    student.until(() -> student.lessons.isPlaying());
+    assertThat(student.plan().next()).isEqualTo(next);
+    study.practice().open();
+    student.solve(/* errs= */ false);
+
+    assertThat(student.plan().next()).isEqualTo(next);
   }
 
   @Test

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /// Makes attempts from a letter for each page: `r` is only read, `c` correct, `w` wrong, `s`
-/// skipped, and `h` a task done with a hint. `-` is a page that a review does not ask, and `.` the
-/// task on which an unfinished attempt continues.
+/// skipped, `h` a task done with a hint, and `m` one done after a mistake. `-` is a page that a
+/// review does not ask, and `.` the task on which an unfinished attempt continues.
 public final class SampleAttempts {
   private SampleAttempts() {}
 
@@ -42,7 +42,7 @@ public final class SampleAttempts {
         switch (letter) {
           case 'r' -> Result.READ;
           case 'c' -> Result.CORRECT;
-          case 'w' -> Result.WRONG;
+          case 'w', 'm' -> Result.WRONG;
           case 'h', '.' -> Result.DONE;
           default -> Result.UNANSWERED;
         };

@@ -45,7 +45,12 @@ class StudentWorkTest {
   private final class SlowStore implements WorkStore {
     @Override
     public Contents read() {
-      return new Contents(written, Set.of("a line"), false);
+      return new Contents(written, Set.of("a line"), "", 0);
+    }
+
+    @Override
+    public boolean hasShrunk() {
+      return false;
     }
 
     @Override

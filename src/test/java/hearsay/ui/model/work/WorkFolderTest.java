@@ -70,23 +70,4 @@ class WorkFolderTest {
 
     assertThat(WorkLog.read(file).entries()).containsExactlyInAnyOrder(FACTS.get(0), FACTS.get(2));
   }
-
-  @Test
-  void otherWindowLearnsOfAnErasureButNotFromAMissingFolder() throws IOException {
-    var folder = directory.resolve("work");
-    var one = new WorkFolder(folder);
-    var other = new WorkFolder(folder);
-    one.append(FACTS.subList(0, 1));
-    other.append(FACTS.subList(1, 3));
-    assertThat(one.read().entries()).containsExactlyInAnyOrderElementsOf(FACTS);
-
-    Files.move(folder, directory.resolve("unplugged"));
-    assertThat(other.read().wasErased()).isFalse();
-    Files.move(directory.resolve("unplugged"), folder);
-    one.erase();
-
-    assertThat(folder).isEmptyDirectory();
-    assertThat(other.read().wasErased()).isTrue();
-    assertThat(other.read().wasErased()).isFalse();
-  }
 }

@@ -2,7 +2,9 @@ package hearsay.ui.model.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.teach.course.Course;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,7 +25,13 @@ class WorkTest {
     "cccw cwww, 3, 4",
     "cccw cw, 1, 2",
     "rch, 2, 2",
-    "cw -c, 1, 2",
+    "cw -c, 2, 2",
+    "cww -cw, 2, 3",
+    "cww -c., 2, 3",
+    "cw -w, 1, 2",
+    "-c cw, 1, 2",
+    "cm, 1, 2",
+    "cm -h, 2, 2",
     "cw cc., 1, 2"
   })
   void bestScoreIsThatOfAWholeFinishedAttemptWithTheLatestTotal(
@@ -40,7 +48,9 @@ class WorkTest {
     "cww -cw --c, true, []",
     "cww -c., false, '[2, 3]'",
     "cww -cw wcc, false, [1]",
-    "cww c., false, []"
+    "cww c., false, []",
+    "cm, false, [2]",
+    "m, false, [1]"
   })
   void onlyMissedPagesAreAskedAgainUntilEachIsRight(
       String attempts, boolean isPassed, String missed) {
@@ -58,5 +68,36 @@ class WorkTest {
     assertThat(work.distinctAnswered())
         .extracting(it -> it.answers("").pages().size() + " pages, missed " + it.missedPages())
         .containsExactly("3 pages, missed [2, 3]", "2 pages, missed []");
+  }
+
+  @Test
+  void repeatWithAMistakeDoesNotHideTheBetterAttemptAtTheSameVariant() {
+    assertThat(after("ch cm").distinctAnswered())
+        .extracting(it -> it.answers("").points())
+        .contains(2);
+  }
+
+  /// Each problem is its time and `s` if it was solved unaided, or `m` after a mistake.
+  private static List<Entry.Dated> problems(String results) {
+    return Stream.of(results.split(" "))
+        .map(it ->
+            new Entry.Dated(
+                it.charAt(0),
+                new SavedProblem(
+                    it, "merge", "easy", it, List.of("1"), it.endsWith("m"), it.endsWith("s"))))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1s 3s, 2m, 2", "1s 3s, 4m, 2", "1s, 2s, 2", "1s 3m, 2m 4s, 1"})
+  void fullRowOfProblemsOutlastsAMergeInEitherOrder(String home, String lab, int length) {
+    var topic = Course.withId("merging").orElseThrow();
+
+    assertThat(
+            List.of(
+                Work.NONE.with(problems(home)).with(problems(lab)),
+                Work.NONE.with(problems(lab)).with(problems(home))))
+        .extracting(it -> ProblemRows.length(it, topic))
+        .containsOnly(length);
   }
 }

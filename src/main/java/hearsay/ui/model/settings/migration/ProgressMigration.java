@@ -55,7 +55,12 @@ public record ProgressMigration(Source settings, WorkStore store) implements Wor
       LOG.debug("The progress stays in {}", settings.path(), e);
     }
     var all = Stream.concat(stored.entries().stream(), fresh.stream()).toList();
-    return new Contents(all, stored.damaged(), stored.wasErased());
+    return new Contents(all, stored.damaged(), stored.unread(), stored.erasedMillis());
+  }
+
+  @Override
+  public boolean hasShrunk() {
+    return store.hasShrunk();
   }
 
   @Override
