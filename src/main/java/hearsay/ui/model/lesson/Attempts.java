@@ -94,7 +94,7 @@ public record Attempts(Work work, @Nullable Seed assigned) {
         entries.add(new Dated(millis, attempt.withKey(key)));
       }
     }
-    return entries;
+    return List.copyOf(entries);
   }
 
   private static boolean isAt(SavedAttempt attempt, Variants variants) {
