@@ -51,6 +51,7 @@ public final class Study {
     work.property().subscribe(_ -> followWork());
     work.setOnErased(this::forgetOpenWork);
     lessons.viewProperty().subscribe((_, view) -> followLesson(view));
+    practice.attemptProperty().subscribe((_, attempt) -> followProblem(attempt));
   }
 
   public ReadOnlyObjectProperty<StudyPlan> planProperty() {
@@ -133,6 +134,12 @@ public final class Study {
     return attempt.progress().isComplete(attempt.lesson())
         && Score.of(attempt.lesson(), attempt.progress()).isFull()
         && visits.stream().mapToInt(PageVisit::hints).sum() == 0;
+  }
+
+  private void followProblem(Practice.@Nullable Attempt attempt) {
+    if (attempt != null && attempt.handout().problem() != null) {
+      lessons.contents().tabProperty().set(CourseContents.STUDY_TAB);
+    }
   }
 
   /// Opens the next thing, or the course panel once every topic is ready.

@@ -88,7 +88,7 @@ class ProgressTableTest {
             List.of("a.txt", good.substring(0, 60), TEXTS.get("progress.cut_off")),
             List.of("a.txt", good.substring(60), TEXTS.get("progress.cut_off")),
             List.of("a", good.replace(": begun", ": ready"), TEXTS.get("progress.damaged")),
-            List.of("a.txt", good.replace("t 1", "t 2"), TEXTS.get("progress.format", "2")),
+            List.of("a.txt", good.replace("t 2", "t 3"), TEXTS.get("progress.format", "3")),
             List.of("a.txt", "", TEXTS.get("progress.empty")),
             List.of("a.txt", "2: B", TEXTS.get("progress.type")),
             List.of("a.pdf", "%PDF-1.4", TEXTS.get("progress.type")),
