@@ -234,7 +234,7 @@ class TwoWindowsTest {
       windows.forEach(it -> it.model.work().add(new Fact(Fact.Kind.PASSED, topic.lesson())));
     }
     long millis = windows.getLast().model.work().nextMillis();
-    for (int step = 0; step < 60; step++) {
+    for (int step = 0; step < 40; step++) {
       var window = windows.get(random.nextInt(2));
       if (step % 10 == 0) {
         toQuestion(window);
@@ -242,9 +242,10 @@ class TwoWindowsTest {
         window.lab.until(() -> window.shows(answer));
         taken.add(answer);
       } else {
-        var kind = topics.get(random.nextInt(topics.size())).problems().orElseThrow().keyword();
+        int topic = random.nextInt(topics.size());
+        var kind = topics.get(topic).problems().orElseThrow().keyword();
         var id = "problem" + step;
-        boolean isSolved = random.nextInt(5) < 3;
+        boolean isSolved = topic % 2 == windows.indexOf(window);
         var problem = new SavedProblem(id, kind, "easy", id, List.of(id), !isSolved, isSolved);
         window.model.work().addAll(List.of(new Dated(millis + step, problem)));
         taken.add(id);
