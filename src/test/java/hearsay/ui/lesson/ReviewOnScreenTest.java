@@ -2,6 +2,7 @@ package hearsay.ui.lesson;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Texts;
 import hearsay.teach.lesson.expression.Value;
 import hearsay.teach.lesson.grade.Score;
 import hearsay.teach.lesson.play.Phase;
@@ -46,7 +47,19 @@ class ReviewOnScreenTest {
     assertThat(lab.text(".lesson-score .label"))
         .isEqualTo(new ScoreText(new Score(2, List.of(1, 4), false, true)).headline());
     assertThat(lab.isShown("#lessonContinue")).isTrue();
-    assertThat(List.of("#handIn", ".lesson-idea", "#lessonRevise1")).noneMatch(lab::isShown);
+    assertThat(List.of(".lesson-idea", "#lessonRevise1")).noneMatch(lab::isShown);
+  }
+
+  @Test
+  void finishedLessonOffersToSaveTheProgressAndToReviewAtOnce() {
+    lab.run(() -> lab.viewModel().work().add(SampleAttempts.atBundled("stale-read", "srrs")));
+    lab.run(() -> student.lessons().opener().resume("stale-read"));
+    student.until(now -> now.phase() == Phase.FINISHED);
+    assertThat(lab.text("#handIn")).isEqualTo(Texts.of(LessonPane.class).get("study.save"));
+
+    lab.click("#lessonReview");
+
+    student.until(now -> now.review().equals(List.of(1, 4)));
   }
 
   private Bounds bounds(String selector) {
