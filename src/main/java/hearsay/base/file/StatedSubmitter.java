@@ -34,12 +34,13 @@ public record StatedSubmitter(String name, String id) {
   private static final Pattern BLACKBOARD =
       Pattern.compile("(?<name>.+?_.+?)_(?i:attempt|versuch|deneme)_\\d{4}(?:-\\d\\d){5}(?:_|$)");
 
-  /// `hazelben_LATE_107_9001_`, with the numbers of the user and the file.
+  /// `hazelben_LATE_107_9001_`, with the numbers of the user and the file, or `hazelben_107_text`.
+  /// An anonymous submission has no name.
   private static final Pattern CANVAS =
       Pattern.compile(
-          "(?<name>[\\p{Ll}\\p{Lo}][^\\p{Lu}\\s_]*(?:_\\d\\d?)?)_(?:(?i:late)_)?(?<id>[1-9]\\d*)_"
+          "(?<name>|\\D.*?(?:_\\d\\d?)?)(?:^|(?<=.)_)(?:(?i:late)_)?(?<id>[1-9]\\d*)_"
               + NO_YEAR
-              + "(?<file>[1-9]\\d{2,})_");
+              + "(?<file>[1-9]\\d{2,}(?=_)|text$|link$)");
 
   /// `Hazel_Ben_bhazel_107`
   private static final Pattern ILIAS =
@@ -89,23 +90,35 @@ public record StatedSubmitter(String name, String id) {
     return texts.stream().allMatch(it -> it.startsWith(prefix));
   }
 
-  /// In a real download, a user's number has one name and a file's number has one user. A single
-  /// name must not look like a course or a sheet, as in `cs_101_4711_anna` or `blatt_3_4711_anna`.
+  /// In a real download, a user's number has one name. Once one name shows that the folder is such
+  /// a download, any other with those numbers counts, such as a team's or an anonymous one.
   private static void addCanvas(
       Map<SubmittedName, MatchResult> matches, Map<SubmittedName, StatedSubmitter> stated) {
-    matches.values().removeIf(it -> SubmittedName.isForAnyone(it.group("name")));
     var namesOfUser = groups(matches, "id", it -> it.group("name"));
+    matches.values().removeIf(it -> !isSingle(namesOfUser, it.group("id")));
+    if (isCanvas(matches)) {
+      matches.forEach((name, match) -> {
+        var user = match.group(match.group("name").isEmpty() ? "id" : "name");
+        stated.put(name, new StatedSubmitter(user, match.group("id")));
+      });
+    }
+  }
+
+  /// Canvas writes a person's name in lower case, and a file's number has one user. A single name
+  /// must not look like a course or a sheet, as in `cs_101_4711_anna` or `blatt_3_4711_anna`.
+  private static boolean isCanvas(Map<SubmittedName, MatchResult> matches) {
     var usersOfFile = groups(matches, "file", it -> it.group("id"));
-    boolean hasSeveralNames = groups(matches, "name", MatchResult::group).size() > 1;
-    matches.forEach((name, match) -> {
-      var id = match.group("id");
-      if (isSingle(namesOfUser, id)
-          && isSingle(usersOfFile, match.group("file"))
-          && (hasSeveralNames
-              || (id.length() > 2 && match.group("name").length() > MAX_COURSE_CODE))) {
-        stated.put(name, new StatedSubmitter(match.group("name"), id));
-      }
-    });
+    var personal =
+        matches.values().stream()
+            .filter(it -> it.group("name").matches("[\\p{Ll}\\p{Lo}]\\P{Lu}*"))
+            .filter(it -> !SubmittedName.isForAnyone(it.group("name")))
+            .filter(
+                it -> it.group("file").matches("\\d+") && isSingle(usersOfFile, it.group("file")))
+            .toList();
+    return personal.stream().map(it -> it.group("name")).distinct().count() > 1
+        || personal.stream()
+            .anyMatch(
+                it -> it.group("id").length() > 2 && it.group("name").length() > MAX_COURSE_CODE);
   }
 
   private static void addIlias(

@@ -72,6 +72,9 @@ class SubmittersTest {
           al_LATE_1_901_a.txt;al_1_902_b.zip/b.txt;team_1_2_903_a.txt          | al;team_1
           leeal_107_9001_a.txt;leeal_108_9002_a.txt                            | leeal;leeal
           al_101_9001_a.txt;bo_102_9002_a.txt;hw_1_2026_cy.txt;hw_1_2026_di.txt | al;bo;-;-
+          leeal_107_9001_a.txt;wu_li_108_9002_a.txt;wu mei_LATE_109_9003_a.txt  | leeal;wu_li;wu mei
+          110_9004_a.txt;Team A_111_9005_a.txt;kim_112_text.html;leeal_107_9001_a.txt | 110;Team A;kim;leeal
+          Al_107_9001_a.txt;Bo_108_9002_a.txt                                  | -;-
           hw_1_2026_anna.txt                                                   | -
           cs_101_2026_anna.txt                                                 | -
           blatt_3_4711_anna.txt                                                | -
