@@ -130,6 +130,29 @@ class MovingWorkTest {
   }
 
   @Test
+  void copyOfATemplateWithItsTranslatedTitleIsAnotherLesson() throws IOException {
+    var template = LESSON.replaceFirst("title: .*", "title: {en: Mine, de: Meine}");
+    open("Downloads", template.replace("add 3", "add 5"));
+    answer();
+
+    var copy = template.replace("add 3", "add 5").replaceAll("Mine|First", "Week 2");
+
+    assertThat(open("Course", copy)).isOne();
+  }
+
+  @Test
+  void originalThatChangesAfterACopyWasOpenedOffersItsAnswers() throws IOException {
+    open("Course", LESSON);
+    assertThat(model.study().progress("").attempts()).hasSize(1);
+
+    assertThat(open("Downloads", LESSON.replace("add 3", "add 4"))).isOne();
+
+    assertThat(model.notices().shown())
+        .extracting(Notice::text)
+        .containsExactly(TEXTS.get("lesson.changed"));
+  }
+
+  @Test
   void movedFileOnTheCommandLineContinues() throws IOException {
     var lesson = played.view().lesson();
     long seed = lessons.handIn().seed();

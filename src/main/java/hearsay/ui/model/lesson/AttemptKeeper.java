@@ -55,7 +55,10 @@ final class AttemptKeeper {
         work.add(text);
       }
     }
-    if (before == null || !next.equals(before.with(id, before.workedMillis()))) {
+    // An attempt from another place is not stored under this lesson's key yet.
+    if (before == null
+        || !work.get().contains(before)
+        || !next.equals(before.with(id, before.workedMillis()))) {
       kept = next;
       work.add(next);
     }

@@ -17,7 +17,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,28 +72,36 @@ public record Attempts(Work work, @Nullable Seed assigned) {
         read.computeIfAbsent(seed, _ -> LessonFile.read(text, key + LessonFile.EXTENSION, seed));
   }
 
-  /// Returns the entries that give a file the attempts at its lesson, wherever they were made, and
-  /// that part it from those at another lesson which once had its path.
-  List<Dated> refiled(String key, Variants variants) {
+  /// Returns the entries that part a file from the attempts at another lesson which had its path.
+  List<Dated> displaced(String key, Variants variants) {
+    var here = work.attempts(key).filter(_ -> SavedAttempt.isPath(key)).toList();
+    return here.stream()
+        .filter(it -> isOther(it, here.getFirst(), variants))
+        .map(it -> replacing(it, it.hasWork() ? it.withoutPath() : it.withdrawn()))
+        .toList();
+  }
+
+  /// Returns the attempts as a lesson file sees them: without the [#displaced] ones, and with those
+  /// that were made at the same lesson in another place. These stay stored under their own keys.
+  Attempts seenBy(String key, Variants variants) {
     var atFiles = work.attempts().filter(it -> SavedAttempt.isFile(it.key())).toList();
-    if (!SavedAttempt.isPath(key) || atFiles.isEmpty()) {
-      return List.of();
-    }
-    var entries = new ArrayList<Dated>();
-    var any = variants.apply(atFiles.getFirst().seed().value()).lesson();
-    for (var attempt : any.isEmpty() ? List.<SavedAttempt>of() : atFiles) {
-      // The next millisecond replaces the entry, and keeps its place among the others.
-      long millis = work.millisOf(attempt) + 1;
-      boolean isHere = attempt.key().equals(key);
-      boolean isOther = attempt.version().isOtherThan(any.orElseThrow());
-      if (isHere && isOther) {
-        entries.add(
-            new Dated(millis, attempt.hasWork() ? attempt.withoutPath() : attempt.withdrawn()));
-      } else if (!isHere && !isOther && isAt(attempt, variants)) {
-        entries.add(new Dated(millis, attempt.withKey(key)));
-      }
-    }
-    return List.copyOf(entries);
+    var found =
+        atFiles.stream()
+            .filter(it -> SavedAttempt.isFile(key) && !it.key().equals(key))
+            .filter(it -> !isOther(it, atFiles.getFirst(), variants) && isAt(it, variants))
+            .map(it -> replacing(it, it.withKey(key)));
+    return new Attempts(work.with(displaced(key, variants)).with(found.toList()), assigned);
+  }
+
+  /// The next millisecond replaces an entry, and keeps its place among the others.
+  private Dated replacing(SavedAttempt before, SavedAttempt after) {
+    return new Dated(work.millisOf(before) + 1, after);
+  }
+
+  /// All variants have the same ID, so only that of the `newest` attempt is read.
+  private static boolean isOther(SavedAttempt attempt, SavedAttempt newest, Variants variants) {
+    var variant = variants.apply(newest.seed().value()).lesson();
+    return variant.filter(attempt.version()::isOtherThan).isPresent();
   }
 
   private static boolean isAt(SavedAttempt attempt, Variants variants) {
@@ -195,21 +202,22 @@ public record Attempts(Work work, @Nullable Seed assigned) {
         .map(Attempts::title);
   }
 
-  /// Returns the lesson files that have an attempt, the most recent first. A copy from another
-  /// computer is listed only if no file here has its text.
+  /// Returns the lesson files that have an attempt, the most recent first. A lesson that was opened
+  /// in several places is listed with the last one.
   public List<KeptFile> files() {
-    var local =
-        work.attempts()
-            .filter(it -> SavedAttempt.isPath(it.key()))
-            .map(it -> it.withoutPath().key())
-            .collect(Collectors.toSet());
-    return work.attempts()
+    var latest = new ArrayList<SavedAttempt>();
+    work.attempts()
         .map(SavedAttempt::key)
-        .filter(key -> SavedAttempt.isFile(key) && !local.contains(key))
+        .filter(SavedAttempt::isFile)
         .distinct()
         .flatMap(key -> own(key).stream().limit(1))
-        .map(it -> new KeptFile(it.key(), title(it)))
-        .toList();
+        .filter(it -> latest.stream().noneMatch(later -> isSameFile(it, later)))
+        .forEachOrdered(latest::add);
+    return latest.stream().map(it -> new KeptFile(it.key(), title(it))).toList();
+  }
+
+  private static boolean isSameFile(SavedAttempt one, SavedAttempt later) {
+    return one.isPartOf(later) || one.withoutPath().key().equals(later.withoutPath().key());
   }
 
   /// Returns the latest answers to each version of a lesson but the one that was opened last.

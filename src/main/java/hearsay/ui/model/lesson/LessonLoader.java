@@ -62,15 +62,13 @@ final class LessonLoader {
     press(
         _ -> {
           var variants = attempts.variants(key);
-          var refiled = attempts.refiled(key, variants);
-          var start =
-              choice.apply(
-                  new Attempts(attempts.work().with(refiled), attempts.assigned()), variants);
+          var displaced = attempts.displaced(key, variants);
+          var start = choice.apply(attempts.seenBy(key, variants), variants);
           var read = variants.apply(start.seed().value());
           var watch = watch(key, start.seed());
           if (read.lesson().isPresent()) {
             return () -> {
-              work.addAll(refiled);
+              work.addAll(displaced);
               found.accept(new Loaded(key, start, read.lesson().get(), read.text(), watch));
             };
           }

@@ -129,8 +129,8 @@ public final class LessonOpener {
   public void play(Lesson wanted, @Nullable Path file, long seed) {
     var key = file == null ? wanted.id() : Attempts.key(file);
     var variants = attempts().variants(key);
-    work.addAll(attempts().refiled(key, variants));
-    var start = attempts().resume(key, seed, variants);
+    work.addAll(attempts().displaced(key, variants));
+    var start = attempts().seenBy(key, variants).resume(key, seed, variants);
     boolean isSameVariant = start.seed().value() == seed;
     var first =
         new Loaded(

@@ -6,7 +6,6 @@ import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.grade.LessonHash;
 import hearsay.teach.lesson.grade.SavedAnswers;
 import hearsay.teach.lesson.grade.SavedAnswers.Result;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// An attempt at a lesson as the student left it. It can be scored and handed in without its
 /// lesson.
 ///
-/// @param key the ID of a bundled lesson, the absolute path at which a lesson file was last opened,
-///   or a name [without that path][#withoutPath]
+/// @param key the ID of a bundled lesson, the absolute path at which a lesson file was opened, or a
+///   name [without that path][#withoutPath]
 /// @param review the pages that are asked again, counted from 1; empty for the whole lesson
 /// @param workedMillis when the student last answered a question or did a task; 0 if never
 /// @param pages the pages entered. Unless the attempt is finished, it continues on the last one. An
@@ -69,7 +68,7 @@ public record SavedAttempt(
       return !isOtherThan(variant)
           && fits(variant)
           && (hash.equals(LessonHash.of(variant))
-              || !Collections.disjoint(title.values(), variant.title().byLanguage().values()));
+              || variant.title().byLanguage().entrySet().containsAll(title.entrySet()));
     }
 
     /// Whether a variant asks and does the same, even if in other words.
@@ -208,9 +207,11 @@ public record SavedAttempt(
     return tasks().filter(it -> !page(it).earnsPoint() || page(it).hints > 0).boxed().toList();
   }
 
-  /// Whether `other` continues this attempt, and so has all of its answers.
-  boolean isPartOf(SavedAttempt other) {
-    return key.equals(other.key)
+  /// Whether `other` continues this attempt, and so has all of its answers. A lesson file may have
+  /// moved in between.
+  public boolean isPartOf(SavedAttempt other) {
+    return (key.equals(other.key)
+            || (isFile(key) && isFile(other.key) && version.lesson.equals(other.version.lesson)))
         && seed.equals(other.seed)
         && review.equals(other.review)
         && (version.hash.equals(other.version.hash)
