@@ -82,7 +82,8 @@ record SummaryView(Lessons lessons, Study study, View.Playing playing) {
       return text;
     }
     Runnable review = () -> lessons.opener().review(topic.lesson());
-    return new VBox(text, link("lessonReview", TEXTS.get("review.now"), review));
+    return FormControls.column(
+        "lesson-score", text, link("lessonReview", TEXTS.get("review.now"), review));
   }
 
   private Node exam() {

@@ -11,6 +11,7 @@ import hearsay.ui.model.lesson.LessonSpeech;
 import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.Practice;
 import hearsay.ui.model.lesson.ScoreText;
+import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.narration.SpokenEvents;
 import hearsay.ui.model.presentation.ChoiceText;
@@ -107,8 +108,9 @@ public final class Announcer {
     announce(notice.remedy());
   }
 
-  void announce(Score score) {
+  void announce(Score score, Study study) {
     waiting.addAll(new ScoreText(score).spoken());
+    study.topicOfLesson().map(study::describe).ifPresent(waiting::add);
   }
 
   void announce(Practice.@Nullable Attempt attempt) {

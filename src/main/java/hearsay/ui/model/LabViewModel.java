@@ -314,7 +314,9 @@ public final class LabViewModel implements AutoCloseable {
     notices.setOnAdded(announcer::announce);
     appearance.languageProperty().subscribe((_, _) -> captions.clear());
     var lesson = lessons.viewProperty();
-    lesson.map(lessons::score).subscribe((_, score) -> score.ifPresent(announcer::announce));
+    lesson
+        .map(lessons::score)
+        .subscribe((_, score) -> score.ifPresent(it -> announcer.announce(it, study)));
     lesson.subscribe((before, now) -> announcer.follow(before, now, Lessons.language()));
     lessons.mistakeProperty().subscribe((_, now) -> announcer.announce(now));
     study.practice().failureProperty().subscribe((_, now) -> announcer.announce(now));

@@ -11,6 +11,7 @@ import hearsay.ui.model.lesson.Lessons.View;
 import hearsay.ui.model.lesson.StudyPlan.Next;
 import hearsay.ui.model.work.Entry.Fact;
 import java.io.IOException;
+import java.util.ArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +54,10 @@ class StudyTest {
   @Test
   void onlyTheMissedQuestionReturnsLaterWithOtherNumbers() throws IOException {
     study.open(MERGING, Part.TRY);
+    var said = new ArrayList<String>();
+    student.model.announcer().lineProperty().subscribe((_, line) -> said.add(line));
     var first = student.take(Effort.ONE_MISTAKE);
+    student.until(() -> said.stream().anyMatch(it -> it.contains(study.describe(MERGING))));
     for (boolean errs : new boolean[] {true, false, true, false, false}) {
       proceedTo(MERGING, Part.PRACTISE);
       student.solve(errs);
@@ -102,6 +106,8 @@ class StudyTest {
       student.until(() -> !study.practice().isLoading());
       assertThat(student.plan().next()).as("after %s", part).isEqualTo(next);
     }
+    study.open(lamport, Part.WATCH);
+    student.model.work().add(new Fact(Fact.Kind.WATCHED, lamport.scenes().getFirst().id()));
     student.lessons.opener().resume("corner");
     student.until(() -> student.lessons.isPlaying());
     assertThat(student.plan().next()).isEqualTo(next);
