@@ -202,7 +202,10 @@ public final class PracticePane extends BorderPane {
     var attempt = practice.attemptProperty().get();
     var marking = practice.markingProperty().get();
     if (attempt == null || (marking != null && marking.isSolved())) {
-      (onward.isVisible() && isNeeded ? proceed : another).requestFocus();
+      // In free practice, Continue would lead away to the student's place in the course.
+      var topic = Course.ofProblems(practice.topic()).id();
+      boolean isInCourse = isNeeded && study.work().place().topic().equals(topic);
+      (onward.isVisible() && isInCourse ? proceed : another).requestFocus();
     } else if (marking != null && marking.box() >= attempt.handout().exercise().boxes().size()) {
       pairs.focus(marking.box() - attempt.handout().exercise().boxes().size());
     } else if (getScene() != null) {

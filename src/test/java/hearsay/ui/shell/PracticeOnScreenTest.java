@@ -10,6 +10,7 @@ import hearsay.teach.practice.Problem;
 import hearsay.teach.practice.Slip;
 import hearsay.ui.model.SmallLesson;
 import hearsay.ui.model.lesson.Practice;
+import hearsay.ui.model.work.Entry.Place;
 import hearsay.ui.model.work.SavedProblem;
 import hearsay.ui.shell.presenter.Desktop;
 import java.io.IOException;
@@ -61,7 +62,7 @@ class PracticeOnScreenTest {
 
     enter(ANSWERS);
 
-    untilFocused("#practice-continue");
+    untilFocused("#practice-another");
     lab.run(practice()::check);
     assertThat(
             lab.onFx(() -> lab.viewModel().work().get())
@@ -77,6 +78,7 @@ class PracticeOnScreenTest {
 
   @Test
   void earlyCheckMarksTheFirstMistakeWhichIsThenHelp() {
+    lab.run(() -> lab.viewModel().work().add(new Place("lamport", "PRACTISE", "")));
     open();
     lab.robot().write(ANSWERS.getFirst()).type(KeyCode.TAB).write("99");
     var place = lab.onFx(() -> lab.node("#box-2").getBoundsInParent());
@@ -147,7 +149,7 @@ class PracticeOnScreenTest {
       int place = List.of(Pair.Order.values()).indexOf(problem.pairs().get(pair).answer());
       lab.robot().type(KeyCode.RIGHT, place).type(KeyCode.ENTER);
     }
-    untilFocused("#practice-continue");
+    untilFocused("#practice-another");
     assertThat(lab.isShown("#pair-3:right")).isTrue();
     assertThat(lab.onFx(() -> practice().solved(PracticeTopic.VECTOR))).isOne();
   }

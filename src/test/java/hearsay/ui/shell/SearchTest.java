@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.Link;
 import hearsay.teach.course.Course;
-import hearsay.teach.course.CourseTopic.Part;
 import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.shell.action.ActionSearch;
@@ -55,9 +54,8 @@ class SearchTest {
 
     lab.robot().type(KeyCode.ENTER);
 
-    var work = lab.viewModel().work();
-    lab.until(() -> work.get().place().topic().equals("vector"));
-    assertThat(lab.onFx(() -> work.get().place().part())).isEqualTo(Part.WATCH.name());
+    var scenes = lab.viewModel().study().scenes();
+    lab.until(() -> scenes.now().filter(it -> it.topic().id().equals("vector")).isPresent());
   }
 
   /// Searches for a title, and waits until the lessons have been read and it is the best match.
