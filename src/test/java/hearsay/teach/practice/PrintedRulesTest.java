@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.base.text.Texts;
+import hearsay.cluster.MemoryHost;
+import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.spacetime.EventLabels;
+import hearsay.run.StoryRecorder;
 import hearsay.story.Story;
 import hearsay.teach.lesson.expression.Value;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -37,7 +41,6 @@ class PrintedRulesTest {
           pn; n1+5; crash n1; restart n1; n1+1       | LAMPORT | 2      | lamport events restart_clock
           pn; n1+5>m1 m1>n2                          | VECTOR  | (1, 1) | vector events one_event
           pn; nodes 3; consistency write 3 read 2; n1+1; read at n1; m2>n2 m3>n1; read at n3; m5>n2 m6>n3 | STATE | 0 | merge merge_quorum merge_other
-          pn; nodes 3; topology line; manual off; n1+2 | STATE | 2      | merge merge_own merge_other
           versioned; n1+3 n2+1 n2+1 n2-1 n1>n2       | STATE   | 1      | versioned
           lww; n1+milk@20 n2+eggs@10 n1>n2           | STATE   | milk   | lww
           lww; n1+milk@5 n2+eggs@5 n2>n1             | STATE   | eggs   | lww equal_times
@@ -50,8 +53,25 @@ class PrintedRulesTest {
           """)
   void rulesFollowFromTheStory(String story, EventLabels labels, String lastAnswer, String keys)
       throws Exception {
-    var exercise = exercise("rule " + story, labels);
+    assertRules(exercise("rule " + story, labels), lastAnswer, keys);
+  }
 
+  /// In memory, because on real sockets the update can come before the first connection. Its
+  /// message then leaves later, which is another figure with other rules.
+  @Test
+  void gossipThatLeavesFromAnUpdateCarriesOnlyTheOwnEntry() throws Exception {
+    var story = Story.parse("rule pn; nodes 3; topology line; manual off; n1+2");
+    var journal =
+        StoryRecorder.record(story, ClusterSettings.of(1).withHost(new MemoryHost(1))).journal();
+
+    var exercise = Exercise.of(journal, journal.end(), EventLabels.STATE).orElseThrow();
+
+    assertRules(exercise, "2", "merge merge_own merge_other");
+    assertThat(exercise.answersByRules().orElseThrow())
+        .isEqualTo(exercise.boxes().stream().map(it -> it.answer()).toList());
+  }
+
+  private static void assertRules(Exercise exercise, String lastAnswer, String keys) {
     assertThat(exercise.boxes().getLast().answer().label()).isEqualTo(lastAnswer);
     assertThat(exercise.rules())
         .isEqualTo(
