@@ -4,7 +4,6 @@ import static hearsay.engine.wal.Logs.OWN;
 import static hearsay.engine.wal.Logs.begun;
 import static hearsay.engine.wal.Logs.crowd;
 import static hearsay.engine.wal.Logs.own;
-import static hearsay.engine.wal.Logs.recovered;
 import static hearsay.engine.wal.Logs.recoveredState;
 import static hearsay.engine.wal.Logs.segments;
 import static hearsay.engine.wal.Logs.small;
@@ -110,8 +109,11 @@ class DiskFailureTest {
       disk.losePower(new Random(seed));
       disk.heal();
 
-      assertThat(recoveredState(settings)).as("seed %d", seed).isIn(own(1), own(2));
-      assertThat(recovered(settings).actor()).contains(OWN);
+      // Through this disk, because on the real one the loss of power has changed the ctime.
+      var reopened = WriteAheadLog.open(settings, disk);
+      reopened.abandon();
+      assertThat(reopened.recovery().state()).as("seed %d", seed).isIn(own(1), own(2));
+      assertThat(reopened.recovery().actor()).contains(OWN);
     }
   }
 
