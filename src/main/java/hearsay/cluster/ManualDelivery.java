@@ -360,6 +360,16 @@ public final class ManualDelivery {
     }
   }
 
+  /// Lets the oldest waiting request time out, if there is one. It works in automatic mode too.
+  void timeOutOldest() {
+    for (var request : cluster.journal().latest().requests().waiting().stream().limit(1).toList()) {
+      var member = members.get(request.node());
+      settle(member); // a write waits for replicas only after its node has applied it
+      member.runner().timeOutOldest();
+      settle(member);
+    }
+  }
+
   /// Returns the lowest number above those of all messages so far.
   public long nextMessageNumber() {
     return messages.nextNumber();

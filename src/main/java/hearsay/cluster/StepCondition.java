@@ -46,7 +46,7 @@ record StepCondition(
   }
 
   /// Waits for the nodes that handle the latest task's message on another thread.
-  private boolean awaitNodes(Consumer<ClusterTimeout> onTimeout) {
+  boolean awaitNodes(Consumer<ClusterTimeout> onTimeout) {
     var deadline = waits.forCluster();
     var busy = waits.awaitHandled(deadline);
     if (!busy.isEmpty()) {

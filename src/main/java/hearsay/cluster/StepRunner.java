@@ -156,6 +156,7 @@ public final class StepRunner {
       case Step.Read(var node) -> {
         var _ = engine.read(node);
       }
+      case Step.Timeout _ -> manual().timeOutOldest();
       case Step.Round _ when rounds().isOn() -> rounds().beginRound();
       case Step.Round(var node) ->
           (node == null ? engine.nodes() : List.of(node)).forEach(engine.asCluster()::runRound);

@@ -84,6 +84,20 @@ public final class TimeControl {
     commands.run(() -> clock.resume(() -> journal.append(new JournalEvent.Resumed())));
   }
 
+  /// Lets the clock run until a condition holds, and then pauses it. It does not wait for that.
+  ///
+  /// @param isReached tested on the clock thread, after the nodes have handled each message
+  public void pauseWhen(BooleanSupplier isReached) {
+    if (isReached.getAsBoolean()) {
+      pause();
+    } else {
+      resume();
+      clock.resumeUntil(
+          () -> !stepCondition.awaitNodes(_ -> {}) || isReached.getAsBoolean(),
+          () -> journal.append(new JournalEvent.Paused()));
+    }
+  }
+
   /// Runs the clock until a message changes a replica or a request progresses, then pauses.
   ///
   /// @param onTimeout called on the clock thread if the step ends because a node stays busy

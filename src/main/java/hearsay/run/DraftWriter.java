@@ -1,5 +1,6 @@
 package hearsay.run;
 
+import hearsay.journal.steps.ExplicitPauses;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Step;
 import hearsay.story.Cue;
@@ -101,8 +102,7 @@ final class DraftWriter {
       case WrittenRun.Refused(var reason) -> omissions.add(reason);
       case WrittenRun.Text text -> {
         dependsOnTiming |= text.dependsOnTiming();
-        var later = place.run().steps().stream().limit(text.taken()).skip(place.taken());
-        long unseen = later.filter(it -> !(it.step() instanceof Step.OnTime)).count();
+        long unseen = isShown ? unseen(place, text.taken()) : 0;
         var end = source == null ? OptionalInt.empty() : insert(source, text);
         if (source != null && end.isPresent()) {
           var steps = new Lecture(stories).scenes().get(indexOf(source) + addedBefore).steps();
@@ -123,6 +123,15 @@ final class DraftWriter {
         }
       }
     }
+  }
+
+  /// Counts the steps and timeouts that follow a place, up to the end of the first `taken` steps.
+  private static long unseen(Run.Place place, int taken) {
+    var run = place.run();
+    var later = run.steps().stream().limit(taken).skip(place.taken()).toList();
+    return ExplicitPauses.among(later, false, run.journal(), run.before(taken).position()).stream()
+        .filter(it -> !(it.step() instanceof Step.OnTime))
+        .count();
   }
 
   /// Counts the entries up to the user's step that `unseen` others follow.

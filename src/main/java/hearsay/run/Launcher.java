@@ -145,7 +145,8 @@ final class Launcher {
             main.awaitDiscovery();
           }
           if (!steps.isEmpty()) {
-            new StoryTiming(started).playAll(steps).ifPresent(refusal::complete);
+            new StoryTiming(started)
+.playAll(launch.replay().stepsAndRest(), steps.size()).ifPresent(refusal::complete);
           }
         },
         new Callback<>(

@@ -1,5 +1,6 @@
 package hearsay.run;
 
+import java.util.function.BooleanSupplier;
 import hearsay.base.text.Texts;
 import hearsay.journal.verdict.Settling;
 import hearsay.story.Press;
@@ -220,38 +221,43 @@ record Navigator(
           && !isHeld
           && !Settling.isPlayedOut(script.place().snapshot())
           && launcher.obstacle().isEmpty()) {
-        launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(() -> play(List.of())));
+        launcher.continueHere(/* isReplacing= */ false, () -> queue.submit(this::settle));
       }
     } else if (!isHeld && !clusters.engines().stream().allMatch(GossipWait::isPlayedOut)) {
-      play(List.of());
+      settle();
     }
+  }
+
+  private void settle() {
+    play(script.live().planned(), queue.laterPress());
   }
 
   /// Plays the steps of the scene's next press.
   private void playPlanned() {
     var run = script.live();
-    playUpTo(run.presses().get(Press.indexAt(run.presses(), run.planned() + 1, 0)).taken());
+    var press = run.presses().get(Press.indexAt(run.presses(), run.planned() + 1, 0));
+    playUpTo(press.taken(), queue.laterPress());
   }
 
   /// Plays the scene's steps until `count` of them are taken.
-  void playUpTo(int count) {
+  ///
+  /// @param isUrgent whether gossip must go on at full speed
+  void playUpTo(int count, BooleanSupplier isUrgent) {
     var run = script.live();
-    var steps = run.scene().steps();
     if (run.planned() > run.taken()) {
       listener.get().say(TEXTS.phrase("story.stuck"));
       return;
     }
     run.slot.setSaid(run.planned(), script.said());
-    play(steps.subList(run.planned(), count));
+    play(count, isUrgent);
   }
 
-  private void play(List<Story.Entry> steps) {
+  private void play(int wanted, BooleanSupplier isUrgent) {
     var run = script.live();
+    var steps = run.scene().steps();
+    int played = run.planned();
     var timing = new StoryTiming(clusters.engines());
-    var wait = timing.longestWait(steps);
-    var laterPress = queue.laterPress();
-    int wanted = run.planned() + steps.size();
-    boolean isHeld = run.isHeld(run.planned());
+    var wait = timing.longestWait(steps, played, wanted);
     run.setPlanned(wanted);
     queue.start(
         new Job<>(
@@ -259,7 +265,7 @@ record Navigator(
             TEXTS.get("story.playing"),
             () -> clusters.patience().plus(wait),
             () -> {
-              timing.playPress(steps, isHeld, laterPress);
+              timing.playPress(steps, played, wanted, isUrgent);
               return CompletableFuture.completedFuture(steps);
             },
             new Callback<>(

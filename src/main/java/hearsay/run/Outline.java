@@ -1,5 +1,6 @@
 package hearsay.run;
 
+import hearsay.journal.verdict.Settling;
 import hearsay.story.Cue;
 import hearsay.story.Press;
 import java.util.ArrayList;
@@ -104,7 +105,16 @@ public final class Outline {
 
   /// Whether *Next* will discard what the user has improvised, and show where they left the story.
   public boolean returnsAtNext() {
-    return isAside() && !script.hasMore(place);
+    return isAside() && !script.hasMore(place) && !timesOutAtNext();
+  }
+
+  /// Whether *Next* will let a request of the user's time out, which can get no quorum.
+  public boolean timesOutAtNext() {
+    var run = place.run();
+    return script.isLive()
+        && press().isEmpty()
+        && run.unplayed().isEmpty()
+        && Settling.isHopeless(run.journal().latest());
   }
 
   /// Whether *Next* will show the end of a scene that is given alone, before the one that follows.

@@ -1,5 +1,6 @@
 package hearsay.run;
 
+import hearsay.story.ClickTiming;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -73,24 +74,17 @@ record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) 
 
   /// Returns a range of a run's steps, with the pauses and the concurrency of a copied story.
   private static List<Story.Entry> entries(Run run, int from, int to) {
+    boolean isPaused =
+        Story.isPausedAfter(run.scene().steps().subList(0, Math.min(from, run.planned())));
     var steps =
         ExplicitPauses.among(
-            run.steps().subList(from, to),
-            run.isHeld(from),
-            run.journal(),
-            run.before(to).position());
-    var entries = new ArrayList<Story.Entry>();
-    var before = ClusterSnapshot.EMPTY;
-    for (var taken : steps) {
-      before = run.journal().snapshotAt(taken.begin(), before);
-      entries.add(
-          taken.step() instanceof Step.Intercept(var action, var link, _)
-              ? new Story.Entry(
-                  new Step.Intercept(action, link, null), !before.isPaused(), taken.name())
-              : new Story.Entry(
-                  taken.step(), ExplicitPauses.isConcurrent(taken.step(), before), taken.name()));
-    }
-    return entries;
+            run.steps().subList(from, to), isPaused, run.journal(), run.before(to).position());
+    return ClickTiming.of(steps, isPaused, run.journal());
+  }
+
+  /// The [#steps], and any planned ones that follow them.
+  List<Story.Entry> stepsAndRest() {
+    return improvised.isEmpty() ? scene.steps() : steps();
   }
 
   List<Story.Entry> steps() {
@@ -102,7 +96,7 @@ record Replay(Scene scene, int planned, int said, List<Story.Entry> improvised) 
   ///
   /// @param keepsRest whether the scene's later steps come along
   Replay variation(ClusterSettings setup, boolean keepsRest) {
-    var all = keepsRest && improvised.isEmpty() ? scene.steps() : steps();
+    var all = keepsRest ? stepsAndRest() : steps();
     return new Replay(new Scene(Scene.Kind.USER, setup, all), steps().size(), 0, List.of());
   }
 

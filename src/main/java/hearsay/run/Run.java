@@ -283,9 +283,9 @@ public final class Run {
     return taken <= planned && press.taken() == taken ? press.said() : 0;
   }
 
-  /// Whether the scene's own `pause` is in effect after `taken` steps.
+  /// Whether the scene holds the messages after `taken` steps.
   public boolean isHeld(int taken) {
-    return Story.isPausedAfter(scene.steps().subList(0, Math.min(taken, planned)));
+    return Story.isHeldAfter(scene.steps(), Math.min(taken, planned));
   }
 
   /// Returns the steps that remain after *Back*. A story's concurrent steps are one press.

@@ -280,8 +280,8 @@ public final class RunController implements AutoCloseable {
   }
 
   /// Plays the next planned steps of the running cluster, even if they are only a part of a press.
-  void play(int steps) {
-    submit(() -> navigator.playUpTo(script.live().planned() + steps));
+  void play(int steps, boolean isUrgent) {
+    submit(() -> navigator.playUpTo(script.live().planned() + steps, () -> isUrgent));
   }
 
   /// Shows that the story has ended, until the next move or step.

@@ -111,7 +111,7 @@ public final class StoryRecorder implements AutoCloseable {
       bookmarks.clear();
       return;
     }
-    run.play(group.size());
+    run.play(group.size(), run.settings().hopNanos() > WATCHABLE.hopNanos());
     try {
       Callback.rethrow(failure);
     } catch (IllegalArgumentException | ClusterTimeout refused) {

@@ -1,5 +1,7 @@
 package hearsay.run;
 
+import hearsay.journal.verdict.Settling;
+import hearsay.story.Arrivals;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.Engine;
@@ -19,8 +21,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-/// Gives the steps of a story their timing: concurrent ones with no delivery between them, and
-/// others after the gossip has settled and the logs are written. Its methods block. Not
+/// Gives the steps of a story their timing: concurrent ones with no delivery between them, early
+/// ones after their [Arrivals], and others after the gossip has settled and the logs are written. Its methods block. Not
 /// thread-safe.
 public final class StoryTiming {
   /// How long a message may take to cross its socket.
@@ -58,6 +60,7 @@ public final class StoryTiming {
   private static boolean needsDelay(Story.Entry step) {
     return step.command() instanceof Step.Intercept
         || step.command() instanceof Step.Pause
+        || step.holdsTime()
         || step.command().updates().size() > (step.isConcurrent() ? 0 : 1);
   }
 
@@ -73,19 +76,19 @@ public final class StoryTiming {
                 .allMatch(it -> it.updates().isEmpty()));
   }
 
-  /// Plays steps on fresh clusters without the message delay. Returns why it stopped early, if so.
-  Optional<Exception> playAll(List<Story.Entry> steps) {
-    int hurried = steps.size();
-    while (Story.isPausedAfter(steps.subList(0, hurried))) {
-      hurried--;
-    }
-    // The messages that a last pause holds need their whole delay, so they come after the hurry.
-    while (hurried > 0 && hurried < steps.size() && steps.get(hurried).isConcurrent()) {
+  /// Plays the first `count` steps on fresh clusters without the message delay. Returns why it
+  /// stopped early, if so.
+  Optional<Exception> playAll(List<Story.Entry> steps, int count) {
+    int hurried = count;
+    // The messages that are held at the end need their whole delay, so they come after the hurry.
+    while (hurried > 0
+        && (Story.isHeldAfter(steps, hurried)
+            || (hurried < count && steps.get(hurried).isConcurrent()))) {
       hurried--;
     }
     try {
       hurry(steps.subList(0, hurried));
-      playAndSettle(steps.subList(hurried, steps.size()), new GossipWait(0));
+      playAndSettle(steps, hurried, count, new GossipWait(0));
       return Optional.empty();
     } catch (IOException
         | IllegalArgumentException
@@ -95,11 +98,10 @@ public final class StoryTiming {
     }
   }
 
-  private void playAndSettle(List<Story.Entry> steps, GossipWait gossip) throws IOException {
-    for (var rest = steps; !rest.isEmpty(); ) {
-      var group = Story.firstGroup(rest);
-      rest = rest.subList(group.size(), rest.size());
-      play(group);
+  private void playAndSettle(List<Story.Entry> steps, int from, int to, GossipWait gossip)
+      throws IOException {
+    for (int at = from; at < to; ) {
+      at = playGroup(steps, at, to, () -> true);
       clusters.stream().filter(it -> !GossipWait.awaitHeld(it)).forEach(gossip::settle);
       clusters.forEach(Cluster::flushLogs);
     }
@@ -112,7 +114,7 @@ public final class StoryTiming {
       clusters.forEach(it -> it.time().setHopNanos(hopNanos));
     }
     try {
-      playAndSettle(steps, new GossipWait(hopNanos));
+      playAndSettle(steps, 0, steps.size(), new GossipWait(hopNanos));
     } finally {
       for (var cluster : clusters) {
         if (isHurried) {
@@ -124,29 +126,24 @@ public final class StoryTiming {
     }
   }
 
-  /// Plays the steps of one press. The gossip of the previous press finishes at full speed. Between
-  /// its own steps, gossip keeps its pace until `isUrgent`.
-  ///
-  /// @param wasHeld whether the story has paused before them. The user's own pause holds no gossip.
-  void playPress(List<Story.Entry> steps, boolean wasHeld, BooleanSupplier isUrgent)
+  /// Plays a scene's steps from index `from` to before `to` as one press. The gossip of the previous
+  /// press finishes at full speed, even in the user's own pause. Between its own steps, gossip
+  /// keeps its pace until `isUrgent`.
+  void playPress(List<Story.Entry> steps, int from, int to, BooleanSupplier isUrgent)
       throws IOException {
-    boolean isHeld = wasHeld;
-    finishGossip(isHeld);
-    for (var rest = steps; !rest.isEmpty(); ) {
-      var group = Story.firstGroup(rest);
-      rest = rest.subList(group.size(), rest.size());
-      play(group, isUrgent);
-      for (var entry : group) {
-        isHeld = entry.command() instanceof Step.OnTime it ? it instanceof Step.Pause : isHeld;
-      }
-      if (!rest.isEmpty()) {
-        watch(group.getLast().command(), isUrgent);
-        finishGossip(isHeld);
+    finishGossip(steps, from);
+    for (int at = from; at < to; ) {
+      at = playGroup(steps, at, to, isUrgent);
+      if (at < to) {
+        watch(steps.get(at - 1).command(), isUrgent);
+        finishGossip(steps, at);
       }
     }
   }
 
-  private void finishGossip(boolean isHeld) {
+  private void finishGossip(List<Story.Entry> steps, int played) {
+    boolean isHeld = Story.isHeldAfter(steps, played);
+    awaitPause(pauseFor(steps, played), () -> true); // the user may have let time run
     for (var cluster : clusters) {
       if (isHeld && GossipWait.awaitHeld(cluster)) {
         cluster.flushLogs();
@@ -173,8 +170,11 @@ public final class StoryTiming {
   }
 
   /// How long [#playPress] may wait for messages. This method does not block.
-  Duration longestWait(List<Story.Entry> steps) {
-    long gaps = steps.stream().skip(1).filter(it -> !it.isConcurrent()).count();
+  Duration longestWait(List<Story.Entry> all, int from, int to) {
+    var steps = all.subList(from, to);
+    long gaps =
+        steps.stream().skip(1).filter(it -> !it.isConcurrent()).count()
+            + (Story.isHeldAfter(all, to) ? 1 : 0);
     long intercepts = steps.stream().filter(it -> it.command() instanceof Step.Intercept).count();
     var total = Duration.ZERO;
     for (var cluster : clusters) {
@@ -192,10 +192,15 @@ public final class StoryTiming {
   /// @throws IllegalArgumentException if a step is refused, with a message for the user
   /// @throws IOException if a port or write-ahead log cannot be opened
   public void play(List<Story.Entry> group) throws IOException {
-    play(group, () -> false);
+    var _ = playGroup(group, 0, group.size(), () -> false);
   }
 
-  private void play(List<Story.Entry> group, BooleanSupplier isUrgent) throws IOException {
+  /// Plays the group of steps at index `at`, and returns the index after it. If the step there
+  /// holds the time, the gossip then runs up to it.
+  private int playGroup(List<Story.Entry> steps, int at, int to, BooleanSupplier isUrgent)
+      throws IOException {
+    var group = Story.firstGroup(steps.subList(at, to));
+    int end = at + group.size();
     if (group.getFirst().command().equals(new Step.SetManual(true))) {
       // The switch delivers what a pause holds, and would race with the messages that this causes.
       clusters.stream().filter(GossipWait::awaitHeld).forEach(GossipWait::hurry);
@@ -203,10 +208,17 @@ public final class StoryTiming {
     if (!(group.getFirst().command() instanceof Step.OnTime)) {
       clusters.forEach(Cluster::finishJoining);
     }
-    boolean isSingle = group.size() == 1 && !(group.getFirst().command() instanceof Step.Intercept);
+    boolean isSingle =
+        group.size() == 1
+            && !(group.getFirst().command() instanceof Step.Intercept)
+            && steps.stream().skip(at).limit(2).noneMatch(Story.Entry::holdsTime);
     var frozen = isSingle ? List.<Cluster>of() : clusters;
     frozen.forEach(cluster -> cluster.clock().freeze());
+    List<Cluster> pausing;
     try {
+      if (group.getFirst().holdsTime() && !Story.isPausedAfter(steps.subList(0, at))) {
+        clusters.forEach(it -> it.time().resume());
+      }
       for (var entry : group) {
         if (!(entry.command() instanceof Step.OnTime)) {
           clusters.forEach(it -> it.startups().finish());
@@ -220,9 +232,43 @@ public final class StoryTiming {
         }
         play((Step) entry.command(), entry.name());
       }
+      pausing = pauseFor(steps, end);
     } finally {
       frozen.forEach(cluster -> cluster.clock().unfreeze());
       sides.holdLateLogs(true);
+    }
+    awaitPause(pausing, isUrgent);
+    return end;
+  }
+
+  /// If the step at `index` holds the time, lets the clusters run up to it. Returns those that do.
+  private List<Cluster> pauseFor(List<Story.Entry> steps, int index) {
+    if (index == steps.size() || !steps.get(index).holdsTime()) {
+      return List.of();
+    }
+    var arrivals = steps.get(index).arrivals();
+    boolean isPaused = Story.isPausedAfter(steps.subList(0, index));
+    var pausing =
+        clusters.stream()
+            .filter(it -> !it.journal().latest().isManual() && (arrivals != null || !isPaused))
+            .toList();
+    for (var cluster : pausing) {
+      var journal = cluster.journal();
+      cluster
+          .time()
+          .pauseWhen(() ->
+              (arrivals != null && Arrivals.sinceLastStep(journal) >= arrivals)
+                      || Settling.awaitsOnlyTimeouts(journal.latest()));
+    }
+    return pausing;
+  }
+
+  private static void awaitPause(List<Cluster> pausing, BooleanSupplier isUrgent) {
+    for (var cluster : pausing) {
+      var clock = cluster.clock();
+      var watched = Duration.ofNanos(WATCHED_HOPS * clock.pace().hopNanos());
+      GossipWait.await(cluster, _ -> clock.isStopped() || isUrgent.getAsBoolean(), watched);
+      FastForward.untilPaused(cluster);
     }
   }
 

@@ -43,6 +43,7 @@ public final class CommandParser {
           "together",
           "clock",
           "read",
+          "timeout",
           "consistency",
           "cut",
           "split",
@@ -148,6 +149,7 @@ public final class CommandParser {
       case "clock" -> clock();
       case "together" -> together();
       case "read" -> read();
+      case "timeout" -> new Step.Timeout();
       case "consistency" -> new Step.SetConsistency(consistency());
       case "cut" -> new Step.Cut(links());
       case "split" -> split();

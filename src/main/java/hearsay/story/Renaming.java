@@ -100,8 +100,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
   public List<Story.Entry> entries(List<Story.Entry> entries) {
     var renamed = steps.apply(entries.stream().map(it -> (Step) it.command()).toList());
     return IntStream.range(0, entries.size())
-        .mapToObj(i ->
-            new Story.Entry(renamed.get(i), entries.get(i).isConcurrent(), entries.get(i).name()))
+        .mapToObj(i -> entries.get(i).with(renamed.get(i)))
         .toList();
   }
 
@@ -195,7 +194,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     var wanted = new ArrayList<>(story.entries());
     wanted.set(index, step);
     var notation =
-        (step.isConcurrent() ? StoryParser.CONCURRENT + " " : "")
+        step.prefix()
             + ShortNotation.normalized(names.in(step.command().toString()));
     var lines = story.prose().text().split("\n", -1);
     int at = Math.max(0, story.sources().get(index).place().line() - 1);

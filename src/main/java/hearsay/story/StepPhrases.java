@@ -62,7 +62,7 @@ final class StepPhrases {
 
   private static final String SAMPLES =
       """
-      together n8+1, n9+1; read at n1; drop m1 to n2; duplicate m1 to n2
+      together n8+1, n9+1; read at n1; timeout; drop m1 to n2; duplicate m1 to n2
       hold n1->n2; receive n1->n2; drop n1->n2; duplicate n1->n2; round; round at n1
       cut n4-n5; split n6 | n7; isolate n1; heal n4-n5; heal everything
       lose 11% on n4-n5; lose 11% everywhere; crash n1; restart n1; join; join 11; leave n3

@@ -60,7 +60,28 @@ public record Story(
   /// @param isConcurrent whether, in automatic mode, it follows the previous step at once instead
   ///   of after the gossip has settled
   /// @param name the name of the step's event, or empty
-  public record Entry(Command command, boolean isConcurrent, String name) {}
+  /// @param arrivals for a step that comes early, how many of the [Arrivals] precede it since the
+  ///   previous step; otherwise null
+  public record Entry(
+      Command command, boolean isConcurrent, String name, @Nullable Integer arrivals) {
+    /// Whether it is a press of its own for which the cluster's time stands still, because it does
+    /// not wait for the gossip to settle or for a request to time out.
+    public boolean holdsTime() {
+      return arrivals != null || (command instanceof Step.Timeout && !isConcurrent);
+    }
+
+    public Entry with(Command other) {
+      return new Entry(other, isConcurrent, name, arrivals);
+    }
+
+    /// What stands before the step in a story's text.
+    String prefix() {
+      if (arrivals != null) {
+        return "after " + arrivals + (arrivals == 1 ? " arrival " : " arrivals ");
+      }
+      return isConcurrent ? StoryParser.CONCURRENT + " " : "";
+    }
+  }
 
   /// Where a command stands in a story's text.
   ///
@@ -194,6 +215,12 @@ public record Story(
         .filter(Step.OnTime.class::isInstance)
         .limit(1)
         .anyMatch(Step.Pause.class::isInstance);
+  }
+
+  /// Whether time stands still after `count` of a scene's steps, for a `pause` or for the next one.
+  public static boolean isHeldAfter(List<Entry> steps, int count) {
+    return isPausedAfter(steps.subList(0, count))
+        || (count < steps.size() && steps.get(count).holdsTime());
   }
 
   public ProcessNames names() {

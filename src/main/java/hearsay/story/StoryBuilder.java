@@ -22,7 +22,7 @@ final class StoryBuilder {
   private final List<Story.Source> sources = new ArrayList<>();
   private final Mistakes mistakes;
   private final CueList cues;
-  private final List<Boolean> concurrent = new ArrayList<>();
+  private final List<Story.Entry> written = new ArrayList<>();
 
   /// The completed commands before those of [#messages].
   private final List<Command> resolved = new ArrayList<>();
@@ -35,6 +35,7 @@ final class StoryBuilder {
   private boolean hasQuorums;
   private boolean isAfterWait;
   private boolean isPaused;
+  private @Nullable Integer arrivals;
   private int highestNode = 1;
 
   StoryBuilder(Opening opening, Mistakes mistakes) {
@@ -87,6 +88,11 @@ final class StoryBuilder {
     return cues;
   }
 
+  /// Makes the next step come early; see [Story.Entry#arrivals].
+  void takeNextAfter(int count) {
+    arrivals = count;
+  }
+
   /// Adds a command that has been parsed.
   void add(Story.Source source, boolean isMarkedConcurrent) throws StoryException {
     var command = source.written();
@@ -106,6 +112,7 @@ final class StoryBuilder {
         (isMarkedConcurrent || (command instanceof Step.Intercept && !isPaused))
             && !(holdsMessages()
                 || isAfterWait
+                || arrivals != null
                 || isEmpty()
                 || command instanceof Command.StartOver);
     var name = command instanceof Step.Local local ? local.name() : source.name();
@@ -129,7 +136,8 @@ final class StoryBuilder {
     if (isConcurrent && !isAfterStart && cues.endsInWords()) {
       throw StoryException.atStep("step.interrupted", nextPosition(), text);
     }
-    concurrent.add(isConcurrent && !isAfterStart);
+    written.add(new Story.Entry(command, isConcurrent && !isAfterStart, source.name(), arrivals));
+    arrivals = null;
     sources.add(source);
     isAfterWait = false;
   }
@@ -147,25 +155,25 @@ final class StoryBuilder {
     return isManual && !hasRounds;
   }
 
-  private void add(Step written, String text) throws StoryException {
+  private void add(Step typed, String text) throws StoryException {
     int position = nextPosition();
-    if (hasRounds && written.needsTree()) {
+    if (hasRounds && typed.needsTree()) {
       throw StoryException.atStep(
           "step.impossible", position, text, RuleFit.reason("refused.gossip.step"));
     }
-    if (!isManual && (LookAhead.sent(written) != null || written instanceof Step.Merge)) {
+    if (!isManual && (LookAhead.sent(typed) != null || typed instanceof Step.Merge)) {
       throw StoryException.atStep("step.manual", position, text);
     }
-    if (isManual && written instanceof Step.Intercept) {
+    if (isManual && typed instanceof Step.Intercept) {
       throw StoryException.atStep("step.automatic", position, text);
     }
-    if (written.updates().stream().map(Step.Operate::operation).anyMatch(StoryBuilder::isLarge)) {
+    if (typed.updates().stream().map(Step.Operate::operation).anyMatch(StoryBuilder::isLarge)) {
       throw StoryException.atStep("step.amount", position, text, "" + Story.MAX_AMOUNT)
           .as(ErrorKind.SYNTAX);
     }
-    highestNode = Math.max(highestNode, highestNode(written.nodes()));
-    long offset = written instanceof Step.Update it ? offsetsMillis.getOrDefault(it.node(), 0L) : 0;
-    var step = timed(written, position, offset);
+    highestNode = Math.max(highestNode, highestNode(typed.nodes()));
+    long offset = typed instanceof Step.Update it ? offsetsMillis.getOrDefault(it.node(), 0L) : 0;
+    var step = timed(typed, position, offset);
     if (!holdsMessages() && step instanceof Step.Update it) {
       long correctTime = Objects.requireNonNull(it.timeMillis()) - offset;
       step = new Step.Operate(it.node(), it.operation(), correctTime);
@@ -213,8 +221,7 @@ final class StoryBuilder {
     endMessages();
     var entries =
         IntStream.range(0, sources.size())
-            .mapToObj(
-                i -> new Story.Entry(resolved.get(i), concurrent.get(i), sources.get(i).name()))
+            .mapToObj(i -> written.get(i).with(resolved.get(i)))
             .toList();
     var story =
         new Story(

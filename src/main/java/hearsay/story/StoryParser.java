@@ -38,7 +38,7 @@ final class StoryParser {
 
   /// The verbs that cannot name a process.
   static final List<String> RESERVED =
-      VERBS.stream().filter(it -> !List.of(GossipNotation.VERB, SHOW, ERASE).contains(it)).toList();
+      VERBS.stream().filter(it -> !List.of(GossipNotation.VERB, SHOW, ERASE, "timeout").contains(it)).toList();
 
   /// Where `gossip` is a command even if a process has that name.
   private static final Pattern GOSSIP = Pattern.compile("(?iu)gossip\\h++(tree|push|pull)");
@@ -52,6 +52,10 @@ final class StoryParser {
 
   /// The same for `erase`, if its word is a node.
   private static final Pattern ERASURE = Pattern.compile("(?iu)erase\\h++(\\S++)");
+
+  /// What stands before a step that comes early.
+  private static final Pattern EARLY =
+      Pattern.compile("(?i)after\\h++(\\d{1,6})\\h++arrivals?\\b[\\h,]++(?=\\S)");
 
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
@@ -207,15 +211,20 @@ final class StoryParser {
     }
     closeStep();
     boolean isConcurrent = verb(command).equals(CONCURRENT);
+    var early = EARLY.matcher(command);
+    boolean isEarly = early.lookingAt();
     if (isConcurrent) {
       command = withoutMargins(command.substring(CONCURRENT.length()));
+    } else if (isEarly) {
+      steps.takeNextAfter(Integer.parseInt(early.group(1)));
+      command = command.substring(early.end());
     }
     var place = new Story.Place(typed.line(), command, "");
     try {
       if (command.isEmpty()) {
         throw new StoryException(ErrorKind.SYNTAX, names().in(TEXTS.get("story.meanwhile")));
       } else if (verb(command).isEmpty()) {
-        var text = isConcurrent ? command : typed.command();
+        var text = isConcurrent || isEarly ? command : typed.command();
         if (shortSteps.mayBeSteps(text) || !readPhrase(place, isConcurrent)) {
           shortSteps.read(text, typed, isConcurrent);
         }

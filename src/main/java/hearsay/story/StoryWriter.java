@@ -50,6 +50,7 @@ public final class StoryWriter {
 
   private final Journal journal;
   private final List<TakenStep> taken;
+  private final List<Story.Entry> timing;
   private final Stages stages;
   private final List<Line> lines = new ArrayList<>();
 
@@ -68,7 +69,8 @@ public final class StoryWriter {
   /// The stage that the lines so far show, if they have chosen one.
   private Cue.@Nullable Show stage;
 
-  private StoryWriter(Journal journal, List<TakenStep> taken, Stages stages) {
+  private StoryWriter(Journal journal, List<TakenStep> taken, boolean isPaused, Stages stages) {
+    timing = ClickTiming.of(taken, isPaused, journal);
     this.stages = stages;
     this.journal = journal;
     this.taken = taken;
@@ -98,7 +100,7 @@ public final class StoryWriter {
     var start = taken.isEmpty() ? end : journal.snapshotAt(taken.getFirst().begin());
     try {
       StoryBuilder.requireRoom(taken.size() - 1);
-      var text = new StoryWriter(journal, taken, stages).write(start, seed, end);
+      var text = new StoryWriter(journal, taken, /* isPaused= */ false, stages).write(start, seed, end);
       Story.parse(text.line()); // applies the limits
       return text;
     } catch (StoryException tooLarge) {
@@ -132,7 +134,7 @@ public final class StoryWriter {
     var later = planned.subList(steps, planned.size());
     var start = journal.snapshotAt(taken.getFirst().begin());
     var end = journal.snapshotAt(taken.getLast().end(), start);
-    var writer = new StoryWriter(journal, taken, stages);
+    var writer = new StoryWriter(journal, taken, wasPaused, stages);
     var shown = scene.presses().get(Press.indexAt(scene.presses(), steps, 0)).show();
     // A scene that has left the stage to the user goes on doing so.
     var usual = shown == null && !planned.isEmpty() ? stages.at(start.position()) : shown;
@@ -148,7 +150,7 @@ public final class StoryWriter {
     if (!later.isEmpty()) { // the rest of the scene plays as it did
       var times = own.stream().filter(Step.OnTime.class::isInstance).toList();
       if (!times.isEmpty() && (times.getLast() instanceof Step.Pause) != wasPaused) {
-        writer.add(wasPaused ? new Step.Pause() : new Step.Play(), "", false);
+        writer.add(wasPaused ? new Step.Pause() : new Step.Play(), "", "");
       }
       writer.show(usual);
     }
@@ -309,15 +311,16 @@ public final class StoryWriter {
       var it = taken.get(i);
       if (it.step().equals(new Step.SetManual(false))
           && journal.snapshotAt(it.begin()).waitsForUser()) {
-        writeSteps(taken.subList(first, i));
+        writeSteps(first, i);
         first = i;
       }
     }
-    writeSteps(taken.subList(first, taken.size()));
+    writeSteps(first, taken.size());
   }
 
   /// Writes steps that share the names of their messages.
-  private void writeSteps(List<TakenStep> part) {
+  private void writeSteps(int first, int end) {
+    var part = taken.subList(first, end);
     var steps = part.stream().map(it -> withNewName(it.step())).toList();
     var after = ClusterSnapshot.EMPTY;
     for (int i = 0; i < steps.size(); i++) {
@@ -325,26 +328,25 @@ public final class StoryWriter {
       var before = journal.snapshotAt(part.get(i).begin(), after);
       after = journal.snapshotAt(part.get(i).end(), before);
       dependsOnTiming |= Timing.matters(step, before, after);
-      boolean isConcurrent =
-          ExplicitPauses.isConcurrent(step, before) && !(step instanceof Step.Intercept);
-      if (!isConcurrent) {
+      var prefix = timing.get(first + i).prefix();
+      if (!timing.get(first + i).isConcurrent()) {
         show(stages.at(part.get(i).begin()));
       }
       var later = steps.subList(i + 1, steps.size());
       var name = part.get(i).name();
       switch (step) {
         case Step.Merge(var from, var to, long number) when hasUnnamed -> {
-          add(new Step.Send(from, "m" + number, null), "", false);
-          add(new Step.Deliver("m" + number, to), name, false);
+          add(new Step.Send(from, "m" + number, null), "", "");
+          add(new Step.Deliver("m" + number, to), name, "");
         }
         case Step.DeliverCopy(var message, var to)
             when steps.contains(new Step.Duplicate(message, to))
                 || !LookAhead.usedBy(later, message).contains(to) -> {
-          add(new Step.Duplicate(message, to), "", isConcurrent);
-          add(step, name, isConcurrent);
+          add(new Step.Duplicate(message, to), "", prefix);
+          add(step, name, prefix);
         }
-        case Step.Round _ when before.rounds().isOn() -> addLine("round", false, isConcurrent);
-        case Step _ -> add(shortest(step, before), name, isConcurrent);
+        case Step.Round _ when before.rounds().isOn() -> addLine("round", false, prefix);
+        case Step _ -> add(shortest(step, before), name, prefix);
       }
       keepIfWaiting(step, later, before);
     }
@@ -376,7 +378,7 @@ public final class StoryWriter {
     };
   }
 
-  private void add(Step step, String name, boolean isConcurrent) {
+  private void add(Step step, String name, String prefix) {
     if (!(step instanceof Step.Join)) {
       highestNode = Math.max(highestNode, StoryBuilder.highestNode(step.nodes()));
     }
@@ -386,15 +388,12 @@ public final class StoryWriter {
           case Step.Merge _, Step.Reset _, Step.Local _ -> true;
           case Step _ -> false;
         };
-    addLine(step.named(name), isShort, isConcurrent);
+    addLine(step.named(name), isShort, prefix);
   }
 
-  private void addLine(String step, boolean isShort, boolean isConcurrent) {
+  private void addLine(String step, boolean isShort, String prefix) {
     position++;
-    lines.add(
-        isConcurrent
-            ? new Line(StoryParser.CONCURRENT + " " + step, false)
-            : new Line(step, isShort));
+    lines.add(new Line(prefix + step, isShort && prefix.isEmpty()));
   }
 
   private Step shortest(Step step, ClusterSnapshot before) {

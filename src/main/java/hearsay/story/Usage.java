@@ -14,7 +14,7 @@ final class Usage {
       List.of(
           """
           add 1 at n1; subtract 1 at n1; remove milk at n1; together n1 +1, n2 +1
-          clock n1 30 s fast; read at n1; consistency majority; cut n1-n2; cut n1->n2
+          clock n1 30 s fast; read at n1; timeout; consistency majority; cut n1-n2; cut n1->n2
           split n1 n2 | n3; isolate n1; heal n1-n2; heal all; lose 30 % on n1-n2
           faults n1-n2 latency 200 ms loss 5 %; crash n1; restart n1; join; join 3; leave n1
           amnesia on; topology ring; start over; manual off; gossip push; round; round at n1
@@ -43,6 +43,8 @@ final class Usage {
           new Synonym("slow|delay|latency|set\\h++faults", "faults n1-n2 latency 200 ms"),
           new Synonym("set\\h++clock", "clock n1 30 s fast"),
           new Synonym("kill|stop|\\w++\\h++crashes", "crash n1"),
+          new Synonym("wait\\h++\\d++\\h*+\\w*+", "timeout"),
+          new Synonym("after", "after 2 arrivals crash n1"),
           new Synonym("wipe", "erase n1"),
           new Synonym("reconnect|connect|repair", "heal all"),
           new Synonym("increment|decrement|apply|update", "n1+1"),

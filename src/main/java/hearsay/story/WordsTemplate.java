@@ -100,7 +100,7 @@ public record WordsTemplate(String text, int caret, String base) {
     }
     if (presses.get(press).kind() != Press.Kind.STEP
         || presses.get(press).taken() < taken
-        || Story.isPausedAfter(scene.steps().subList(0, taken))) {
+        || Story.isHeldAfter(scene.steps(), taken)) {
       return OptionalInt.empty();
     }
     var steps =
@@ -111,6 +111,7 @@ public record WordsTemplate(String text, int caret, String base) {
         !steps.isEmpty()
             && steps.stream().skip(1).allMatch(Story.Entry::isConcurrent)
             && !steps.getFirst().isConcurrent()
+            && !steps.getFirst().holdsTime()
             && steps.stream()
                 .map(Story.Entry::command)
                 .noneMatch(it -> it instanceof Step.OnTime || it instanceof Step.Intercept);

@@ -103,7 +103,7 @@ class CaptionPressTest {
     var virtualTime = lecturer.base.host().scheduler();
     long begin = virtualTime.nanoTime();
 
-    new StoryTiming(lecturer.run.engines()).playPress(List.of(steps.getLast()), false, () -> true);
+    new StoryTiming(lecturer.run.engines()).playPress(List.of(steps.getLast()), 0, 1, () -> true);
 
     assertThat((virtualTime.nanoTime() - begin) / Duration.ofSeconds(1).toNanos()).isZero();
     assertThat(lecturer.run.script().live().steps()).hasSize(1);
@@ -119,9 +119,9 @@ class CaptionPressTest {
     var timing = new StoryTiming(lecturer.run.engines());
 
     long begin = virtualTime.nanoTime();
-    timing.playPress(steps, false, () -> false);
+    timing.playPress(steps, 0, 3, () -> false);
     long paced = virtualTime.nanoTime();
-    timing.playPress(steps, false, () -> true);
+    timing.playPress(steps, 0, 3, () -> true);
 
     assertThat(List.of(paced - begin, virtualTime.nanoTime() - paced))
         .map(nanos -> nanos / hop.toNanos())

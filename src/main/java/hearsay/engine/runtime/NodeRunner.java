@@ -238,6 +238,11 @@ public final class NodeRunner implements AutoCloseable {
     return call(new ClientCall.Read(), level, timeoutNanos, ClientCall.Listener.NONE);
   }
 
+  /// See [QuorumRequests#timeOutOldest].
+  public void timeOutOldest() {
+    quorums.timeOutOldest();
+  }
+
   /// Returns the number of quorum requests that have not completed.
   public int pendingQuorums() {
     return quorums.pending();

@@ -115,6 +115,11 @@ public final class QuorumRequests {
     return answer;
   }
 
+  /// Ends the oldest call that waits for replicas, as its timeout would.
+  void timeOutOldest() {
+    host.post(() -> waiting.keySet().stream().limit(1).map(Cancel::new).forEach(tasks::add));
+  }
+
   public int pending() {
     return Coordinator.MAX_PENDING - permits.availablePermits();
   }

@@ -225,6 +225,14 @@ public sealed interface Step extends Command {
     }
   }
 
+  /// Lets the oldest waiting read or write time out now. It has no effect if none is waiting.
+  record Timeout() implements Step {
+    @Override
+    public String toString() {
+      return "timeout";
+    }
+  }
+
   /// Starts an anti-entropy round on a node, or on every node if `node` is null. If the nodes
   /// gossip in rounds, it starts one of those instead.
   record Round(@Nullable String node) implements Step {

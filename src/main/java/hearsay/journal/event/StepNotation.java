@@ -144,6 +144,7 @@ final class StepNotation {
       case Step.Rewire _,
           Step.OnDiscovery _,
           Step.OnTime _,
+          Step.Timeout _,
           Step.SetConsistency _,
           Step.Amnesia _,
           Step.SetGossip _,

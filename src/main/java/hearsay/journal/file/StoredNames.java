@@ -281,6 +281,7 @@ public final class StoredNames {
     subtype(Step.Amnesia.class, "Amnesia", "isOn");
     subtype(Step.Pause.class, "Pause", "");
     subtype(Step.Play.class, "Play", "");
+    subtype(Step.Timeout.class, "Timeout", "");
     subtype(Step.SetManual.class, "SetManual", "isOn");
     members(Step.SetFaults.Group.class, "links faults");
     members(Step.Intercept.Action.class, "HOLD RECEIVE DROP DUPLICATE");

@@ -1,5 +1,8 @@
 package hearsay.journal.steps;
 
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.event.JournalEntry;
+import java.util.Comparator;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEvent;
@@ -10,8 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Turns the user's pauses into `pause` and `play` steps, so that a copy of the run holds the same
-/// messages. A pause that has held nothing is left out, and so is a single step of time.
+/// messages, and each request that has timed out by itself into a `timeout`. A pause that has held
+/// nothing is left out, and so is a single step of time.
 public final class ExplicitPauses {
+  /// Steps add single nanoseconds to a clock that stands still.
+  private static final long SAME_TIME_NANOS = 1_000;
+
   private final Journal journal;
   private final List<TakenStep> all = new ArrayList<>();
   private ClusterSnapshot moment = ClusterSnapshot.EMPTY;
@@ -31,7 +38,11 @@ public final class ExplicitPauses {
     var pauses = new ExplicitPauses(journal, isPaused);
     for (int i = 0; i < steps.size(); i++) {
       pauses.add(steps.get(i));
-      pauses.addBetween(steps.get(i).end(), i + 1 < steps.size() ? steps.get(i + 1).begin() : end);
+      long next = i + 1 < steps.size() ? steps.get(i + 1).begin() : end;
+      int known = pauses.all.size();
+      pauses.addBetween(steps.get(i).end(), next, i + 1 < steps.size());
+      pauses.addTimeouts(steps.get(i), next);
+      pauses.all.subList(known, pauses.all.size()).sort(Comparator.comparingLong(TakenStep::begin));
     }
     return pauses.all;
   }
@@ -48,14 +59,31 @@ public final class ExplicitPauses {
     all.add(taken);
   }
 
-  private void addBetween(long from, long to) {
+  /// A request also ends without an answer if its node stops, or the number of nodes changes.
+  private void addTimeouts(TakenStep after, long to) {
+    if (at(after.end()).requests().open().isEmpty()
+        || after.step() instanceof Step.Join
+        || after.step() instanceof Step.Leave) {
+      return;
+    }
+    for (var entry : JournalPages.forward(journal, after.end(), Math.max(after.end(), to)).toList()) {
+      if (entry.event() instanceof JournalEvent.RequestEnded(var request)
+          && request.state() == null
+          && request.answers() > 0
+          && at(entry.position()).node(request.node()).filter(NodeSnapshot::isRunning).isPresent()) {
+        all.add(new TakenStep(new Step.Timeout(), entry.position(), entry.position()));
+      }
+    }
+  }
+
+  private void addBetween(long from, long to, boolean endsInStep) {
     var changes =
         JournalPages.forward(journal, from, Math.max(from, to))
             .filter(it ->
                 it.event() instanceof JournalEvent.Paused
                     || it.event() instanceof JournalEvent.Resumed)
             .toList();
-    if (changes.isEmpty()) {
+    if (changes.isEmpty() || (!isPaused && endsInStep && releasesStep(changes.getLast(), to))) {
       return;
     }
     long first = changes.getFirst().position();
@@ -82,11 +110,9 @@ public final class ExplicitPauses {
     return moment;
   }
 
-  /// Whether a step came while the gossip of earlier ones still moved. During a pause nothing
-  /// moves, so each step there has a press of its own.
-  ///
-  /// @param before the moment before the step
-  public static boolean isConcurrent(Step step, ClusterSnapshot before) {
-    return (step instanceof Step.Pause || !before.isPaused()) && !Settling.isSettled(before);
+  /// Whether time runs again only with the step at `begin`, as it does for a story's early step.
+  private boolean releasesStep(JournalEntry change, long begin) {
+    return change.event() instanceof JournalEvent.Resumed
+        && journal.entry(begin).atNanos() - change.atNanos() < SAME_TIME_NANOS;
   }
 }

@@ -90,6 +90,7 @@ public final class StepText {
               EventText.line(new JournalEvent.ClockChanged(node, millis));
           case Step.SetConsistency(var levels) -> RequestText.of(levels);
           case Step.Pause _ -> TEXTS.get("move.pause");
+          case Step.Timeout _ -> TEXTS.get("move.timeout");
           case Step.Play _ -> TEXTS.get("move.play");
           case Step.Amnesia(boolean isOn) -> TEXTS.get("move.amnesia", isOn ? 1 : 0);
           case Step.SetGossip(var mode) -> TEXTS.get("move.gossip", GossipText.of(mode));

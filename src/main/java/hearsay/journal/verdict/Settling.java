@@ -19,15 +19,31 @@ public final class Settling {
   /// Whether no request is waiting and no replica's state will change unless the user acts. In
   /// manual mode, nothing changes without the user, so a request may be waiting.
   public static boolean isSettled(ClusterSnapshot cluster) {
-    if (cluster.isManual()) {
-      return true;
-    }
+    return cluster.isManual() || (cluster.requests().open().isEmpty() && isQuiet(cluster));
+  }
+
+  /// Whether nothing but the timeouts of requests will happen unless the user acts.
+  public static boolean awaitsOnlyTimeouts(ClusterSnapshot cluster) {
+    return cluster.requests().waiting().stream()
+            .allMatch(it -> cluster.withoutQuorum(it.answers() + 1).contains(it.node()))
+        && isQuiet(cluster);
+  }
+
+  /// Whether the oldest waiting request can no longer get its quorum.
+  public static boolean isHopeless(ClusterSnapshot cluster) {
+    return cluster.requests().waiting().stream()
+        .limit(1)
+        .anyMatch(it ->
+            cluster.withoutQuorum(it.required()).contains(it.node())
+                || (cluster.isManual() && cluster.waiting().isEmpty()));
+  }
+
+  private static boolean isQuiet(ClusterSnapshot cluster) {
     var rounds = cluster.rounds();
     if (rounds.isOn()) {
       return !rounds.isOpen() && (rounds.isManual() || rounds.isAtLimit() || isGossipOver(cluster));
     }
-    return cluster.requests().waiting().isEmpty()
-        && (cluster.awaitingPeers().isEmpty() || cluster.isDiscoveryDown())
+    return (cluster.awaitingPeers().isEmpty() || cluster.isDiscoveryDown())
         && cluster.flights().values().stream()
             .filter(flight -> !flight.waits())
             .noneMatch(flight -> cluster.canArrive(flight) && cluster.wouldChangeReceiver(flight))

@@ -133,6 +133,7 @@ public record Page(
         case Step.Round(var node) -> Optional.of(node == null ? GOSSIP : EVERYTHING);
         case Step.Lose _,
             Step.Local _,
+            Step.Timeout _,
             Step.SetFaults _,
             Step.SetClock _,
             Step.SetConsistency _,

@@ -181,11 +181,11 @@ class BrokenSessionTest {
         Arguments.of(
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
-            "\"version\":17",
+            "\"version\":18",
             "\"version\":18,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "18", "17"))),
+            RECORDING.text("line", "1", RECORDING.text("newer", "19", "18"))),
         Arguments.of(
-            "\"version\":17,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
+            "\"version\":18,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"rule\":\"PN\"",
             "\"rule\":\"XX\"",

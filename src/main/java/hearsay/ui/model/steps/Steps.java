@@ -1,5 +1,7 @@
 package hearsay.ui.model.steps;
 
+import hearsay.journal.text.StepText;
+import hearsay.journal.event.Step;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.TakenStep;
@@ -180,7 +182,11 @@ public final class Steps {
 
   private void playNext() {
     leaveMoment();
-    edits.keepingEdits(() -> run.next(() -> afterLast.play(run::showEnd)));
+    if (run.script().outline().timesOutAtNext()) {
+      gate.take(new Step.Timeout());
+    } else {
+      edits.keepingEdits(() -> run.next(() -> afterLast.play(run::showEnd)));
+    }
   }
 
   /// A student answers each question. A press that was made before the end appeared does nothing.
@@ -279,7 +285,9 @@ public final class Steps {
     int taken = list.get().taken();
 
     var next = outline.nextPress().orElse(null);
-    if (outline.returnsAtNext()) {
+    if (outline.timesOutAtNext()) {
+      return StepText.of(new Step.Timeout());
+    } else if (outline.returnsAtNext()) {
       return TEXTS.get("notes.return");
     } else if (outline.endsSceneAtNext()) {
       return TEXTS.get("notes.end.scene");
