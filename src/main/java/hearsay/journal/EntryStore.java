@@ -1,7 +1,6 @@
 package hearsay.journal;
 
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.JournalEvent;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,14 +59,6 @@ final class EntryStore {
     segment.bytes += weight;
     bytes += weight;
     end++;
-  }
-
-  /// Replaces the event of a retained entry. Its weight is not counted again.
-  void replace(long position, JournalEvent event) {
-    var old = at(position);
-    segments.get((int) (position / SEGMENT_SIZE - firstSegment))
-            .entries[(int) (position % SEGMENT_SIZE)] =
-        new JournalEntry(position, old.atNanos(), old.wallMillis(), event);
   }
 
   /// Returns the fraction of the capacity in use, or 0 while there are at most two segments.

@@ -5,20 +5,17 @@ import static hearsay.base.contract.Contract.require;
 import hearsay.base.concurrent.Scheduler;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 
-/// The event log of a cluster. It is append-only, except for [#rename]. Thread-safe.
+/// The event log of a cluster. It is append-only. Thread-safe.
 ///
 /// Both the number of entries and their memory use are limited. Compaction applies the oldest
 /// entries to a base snapshot and then evicts them, so the state at every retained position can
@@ -76,9 +73,6 @@ public final class Journal {
   private final ReentrantLock foldLock = new ReentrantLock(true);
 
   private SnapshotHistory history;
-
-  /// Counts the calls of [#rename]. Written under [#foldLock].
-  private final AtomicInteger revision = new AtomicInteger();
 
   /// Creates a journal that is compacted on the appending thread.
   ///
@@ -321,44 +315,6 @@ public final class Journal {
     }
   }
 
-  /// Changes what nodes and sides are called from the start of the run. No position changes.
-  ///
-  /// @param names see [JournalEvent.ClusterStarted]
-  /// @param splits by the position of its [JournalEvent.Stepped], the split that replaces a step
-  ///   with the same effect on the links
-  public void rename(List<String> names, Map<Long, Step.Split> splits) {
-    foldLock.lock();
-    try {
-      synchronized (appendLock) {
-        if (find(0).map(JournalEntry::event).orElse(null)
-            instanceof JournalEvent.ClusterStarted started) {
-          store.replace(0, started.withNames(names));
-        }
-        splits.forEach(this::replaceStep);
-      }
-      var base = history.base();
-      history = new SnapshotHistory(base.position() == 0 ? base : base.withNames(names));
-      revision.incrementAndGet();
-    } finally {
-      foldLock.unlock();
-    }
-  }
-
-  private void replaceStep(long position, Step.Split split) {
-    if (find(position).map(JournalEntry::event).orElse(null)
-        instanceof JournalEvent.Stepped(_, long begin)) {
-      store.replace(position, new JournalEvent.Stepped(split, begin));
-      read(begin, (int) (position - Math.max(begin, begin()))).stream()
-          .filter(it -> it.event() instanceof JournalEvent.SidesNamed)
-          .forEach(it -> store.replace(it.position(), JournalEvent.SidesNamed.of(split)));
-    }
-  }
-
-  /// Changes with each [#rename], after which a reader must drop the snapshots that it has kept.
-  public int revision() {
-    return revision.get();
-  }
-
   /// Whether this journal is a read-only recording.
   public boolean isRecorded() {
     return isRecorded;
@@ -440,17 +396,14 @@ public final class Journal {
   }
 
   /// Like [#snapshotAt(long)], but continues from `near`, a snapshot of this journal, if that saves
-  /// work. After a [#rename] it never does, because `near` may have the old names.
+  /// work.
   public ClusterSnapshot snapshotAt(long position, ClusterSnapshot near) {
     long target = Math.min(position, end());
     var reached = near.position() <= target ? near : ClusterSnapshot.EMPTY;
-    int reachedRevision = 0;
     do {
       // Unlock after each segment, so that a long fold does not starve short ones.
       foldLock.lock();
       try {
-        reached = reachedRevision == revision() ? reached : ClusterSnapshot.EMPTY;
-        reachedRevision = revision();
         reached = history.towards(Math.max(target, begin()), reached, this::read);
       } finally {
         foldLock.unlock();

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// A cursor that feeds journal entries to a reader in bounded batches. Not thread-safe.
 ///
 /// The reader restarts from the base snapshot if unread entries are evicted or the journal is
-/// replaced or renamed.
+/// replaced.
 public final class JournalCursor {
   public interface Reader {
     /// Resets the reader to the snapshot `base`. `wallMillis` is the epoch time of the next entry.
@@ -20,7 +20,6 @@ public final class JournalCursor {
   private final Reader reader;
   private @Nullable Journal journal;
   private long position;
-  private int revision;
 
   public JournalCursor(int batchSize, Reader reader) {
     this.batchSize = batchSize;
@@ -38,7 +37,7 @@ public final class JournalCursor {
 
   /// Passes the next batch of entries to the reader, stopping before journal position `end`.
   public boolean advance(Journal source, long end) {
-    var isReset = journal != source || isRenamed(source) || position < source.begin();
+    var isReset = journal != source || position < source.begin();
     if (isReset && !begin(source)) {
       return false;
     }
@@ -54,11 +53,6 @@ public final class JournalCursor {
     return isReset || position > before;
   }
 
-  /// Whether `source` is the journal that was last read, and has had a [Journal#rename] since.
-  public boolean isRenamed(Journal source) {
-    return journal == source && revision != source.revision();
-  }
-
   private boolean begin(Journal source) {
     var base = source.base();
     var first = source.read(base.position(), 1);
@@ -66,7 +60,6 @@ public final class JournalCursor {
       return false;
     }
     journal = source;
-    revision = source.revision();
     position = base.position();
     reader.begin(base, first.getFirst().wallMillis());
     return true;

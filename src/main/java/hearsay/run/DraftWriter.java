@@ -1,19 +1,21 @@
 package hearsay.run;
 
-import hearsay.journal.steps.ExplicitPauses;
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Step;
+import hearsay.journal.steps.ExplicitPauses;
 import hearsay.story.Cue;
 import hearsay.story.Insertion;
 import hearsay.story.Lecture;
 import hearsay.story.LectureWriter;
 import hearsay.story.Press;
+import hearsay.story.Renaming;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -40,6 +42,12 @@ final class DraftWriter {
 
   private int improvised;
   private boolean dependsOnTiming;
+
+  /// The new names that trials have given, each with the index of its scene.
+  private final List<Map.Entry<Integer, Renaming>> renamings = new ArrayList<>();
+
+  /// The latest scene that has a text.
+  private @Nullable Slot original;
 
   private @Nullable Inserted latest;
   private Place shown = new Place(0, 0, 0);
@@ -82,8 +90,12 @@ final class DraftWriter {
     var run = script.runOf(slot);
     var planned = slot.scene();
     var source = planned.source();
-    if (source != null) {
+    if (run.map(Run::isTrial).orElse(slot.isOfText() && !slot.isTouched())) {
+      addTrial(slot, place);
+      return;
+    } else if (source != null) {
       copyUpTo(source.story() + 1);
+      original = slot;
       if (isShown) {
         int reached = Math.min(place.taken(), place.run().planned());
         int words = isAfterClicks ? place.run().said(reached) : script.said();
@@ -121,6 +133,18 @@ final class DraftWriter {
                 0);
           }
         }
+      }
+    }
+  }
+
+  /// A trial leaves the text as it is, apart from new names, and is shown at the scene's own place.
+  private void addTrial(Slot slot, Run.Place place) {
+    var source = original == null ? null : original.scene().source();
+    if (original != null && source != null) {
+      int scene = indexOf(source) + addedBefore;
+      slot.renaming().ifPresent(it -> renamings.add(Map.entry(scene, it)));
+      if (place.run().slot.equals(slot)) {
+        mark(scene, place.taken(), original.said(place.taken()));
       }
     }
   }
@@ -269,6 +293,9 @@ final class DraftWriter {
     var position = new Lecture.Position(0, 0);
     try {
       lecture = LectureWriter.join(stories);
+      for (var it : renamings) {
+        lecture = it.getValue().in(lecture, lecture.scenes().get(it.getKey()));
+      }
       if (!stories.isEmpty()) {
         // A step that has become the scene's last press would mark the answer to its question.
         var place = interrupted != null && shown.revealsAnswer(lecture) ? interrupted : shown;

@@ -7,15 +7,17 @@ import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.OpenFiles;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.journal.Journal;
 import hearsay.run.RunListener.Failure;
 import hearsay.run.RunListener.Succession;
-import java.io.IOException;
+import hearsay.story.Renaming;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -146,7 +148,8 @@ final class Launcher {
           }
           if (!steps.isEmpty()) {
             new StoryTiming(started)
-.playAll(launch.replay().stepsAndRest(), steps.size()).ifPresent(refusal::complete);
+                .playAll(launch.replay().stepsAndRest(), steps.size())
+                .ifPresent(refusal::complete);
           }
         },
         new Callback<>(
@@ -206,10 +209,35 @@ final class Launcher {
   /// @param isReplacing whether *Back* must be able to return to what followed `from`
   void resume(
       Run.Place from, UnaryOperator<ClusterSettings> change, boolean isReplacing, Runnable then) {
+    Consumer<Run> arrange =
+        run -> {
+          if (isReplacing) {
+            script.replace(from, run);
+          }
+        };
+    resume(from, from.run().slot, change, run -> run::journal, arrange, then);
+  }
+
+  /// Continues a run from its end as a variation, whose whole past has other names.
+  void resumeRenamed(Run run, Slot variation, Renaming renaming, Runnable then) {
+    var end = new Run.Place(run, run.journal().end());
+    resume(end, variation, same -> same, it -> new RenamedPast(it, renaming), _ -> {}, then);
+  }
+
+  /// @param past gives the journal from which to continue a side's run, later and on any thread
+  private void resume(
+      Run.Place from,
+      Slot slot,
+      UnaryOperator<ClusterSettings> change,
+      Function<Run, Supplier<Journal>> past,
+      Consumer<Run> arrange,
+      Runnable then) {
     var moment = from.snapshot();
     var setup = listener.get().prepare(change.apply(clusters.settings().at(moment)));
     var beside = from.run().counterpartAt(from.position());
     var other = beside.isEmpty() ? setup : Objects.requireNonNull(variant).otherSettings(setup);
+    var ownPast = past.apply(from.run());
+    var otherPast = past.apply(beside.orElse(from).run());
     clusters.replace(
         Job.Kind.ALONE,
         TEXTS.get("continuing"),
@@ -217,18 +245,17 @@ final class Launcher {
         started -> {
           if (beside.isPresent()) {
             OpenFiles.checkTogether(setup, other);
-            started.add(resume(beside.get(), other));
+            started.add(Cluster.resume(otherPast.get(), beside.get().position(), other));
           }
-          started.addFirst(resume(from, setup));
+          started.addFirst(Cluster.resume(ownPast.get(), from.position(), setup));
         },
         new Callback<>(
             engines -> {
-              var run = continued(from, engines.getFirst());
+              var run = continued(from, slot, engines.getFirst());
               setVariant(beside.isPresent() ? variant : null);
-              beside.ifPresent(it -> run.setCounterpart(continued(it, engines.getLast())));
-              if (isReplacing) {
-                script.replace(from, run);
-              }
+              beside.ifPresent(
+                  it -> run.setCounterpart(continued(it, it.run().slot, engines.getLast())));
+              arrange.accept(run);
               script.setLive(run);
               listener.get().started(Succession.CONTINUED);
 
@@ -237,12 +264,8 @@ final class Launcher {
             cause -> listener.get().failed(Failure.CONTINUATION, cause)));
   }
 
-  private static Cluster resume(Run.Place from, ClusterSettings setup) throws IOException {
-    return Cluster.resume(from.run().journal(), from.position(), setup);
-  }
-
-  private static Run continued(Run.Place from, Engine cluster) {
-    return from.run().continued(cluster.journal(), from.position());
+  private static Run continued(Run.Place from, Slot slot, Engine cluster) {
+    return from.run().continued(slot, cluster.journal(), from.position());
   }
 
   /// Returns why no step can be taken at the place shown; empty if one can.

@@ -1,13 +1,11 @@
 package hearsay.run;
 
-import java.util.function.BooleanSupplier;
 import hearsay.base.text.Texts;
 import hearsay.journal.verdict.Settling;
 import hearsay.story.Press;
-import hearsay.story.Story;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// *Back* and *Next*. Over steps that have happened, both only move through a journal. Its methods
@@ -28,7 +26,7 @@ record Navigator(
     } else if (script.said() > run.saidAtOnce(place.taken())) {
       run.slot.setSaid(place.taken(), script.said() - 1);
     } else if (run.slot.isEntry(place.taken())
-        && !run.isImprovised()
+        && run.isBareVariation()
         && script.previous().isPresent()) {
       discardVariation();
     } else if (run.stepsBefore(place.position()) > 0) {

@@ -24,6 +24,7 @@ public final class Outline {
     place = script.place();
     Slot planned = null;
     boolean isDetour = false;
+    boolean isListed = false;
     for (var slot : slots) {
       var source = slot.scene().source();
       boolean isRepeat =
@@ -35,9 +36,14 @@ public final class Outline {
           source == null && planned != null && (slot.isDetour() || (isDetour && !slot.isPlanned()));
       planned = source != null ? slot : isDetour ? planned : null;
       boolean isOwn = isDetour && planned != null && !planned.story().equals(slot.story());
-      if (slot.story().equals(current.story()) && !isRepeat && (!isDetour || isOwn)) {
+      boolean isBlank = !slot.equals(current) && script.isBlank(slot);
+      if (slot.story().equals(current.story()) && !isRepeat && !isBlank && (!isDetour || isOwn)) {
+        if (slot.isVariation() && isListed && !listed.getLast().equals(current)) {
+          listed.removeLast(); // it is the same scene
+        }
         listed.add(slot);
       }
+      isListed = listed.contains(slot);
       if (slot.equals(current)) {
         index = Math.max(0, listed.size() - 1);
         left = isDetour && !isOwn ? planned : null;
@@ -45,7 +51,7 @@ public final class Outline {
     }
   }
 
-  /// The scenes, without the detours from them. There is at least one.
+  /// The scenes, without blank ones and detours. There is at least one.
   public List<Scene> scenes() {
     return listed.stream().map(it -> it.scene()).toList();
   }
@@ -79,7 +85,7 @@ public final class Outline {
   /// The presses of the story's scene whose steps the scene shown repeats, from the one at which
   /// the user left it; empty if it repeats none.
   public List<Press> repeatedPresses() {
-    if (left == null || !place.run().slot.beganWithSteps()) {
+    if (left == null || !(place.run().slot.beganWithSteps() || place.run().slot.isVariation())) {
       return List.of();
     }
     var presses = script.runOf(left).map(Run::presses).orElseGet(left.scene()::presses);

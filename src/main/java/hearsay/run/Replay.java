@@ -1,13 +1,11 @@
 package hearsay.run;
 
-import hearsay.story.ClickTiming;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.event.Step;
-import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.ExplicitPauses;
+import hearsay.story.ClickTiming;
 import hearsay.story.Press;
 import hearsay.story.Story;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -5,7 +5,6 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
 import hearsay.journal.event.JournalEntry;
-import hearsay.journal.event.Step;
 import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.RunStart;
@@ -14,9 +13,7 @@ import hearsay.journal.steps.StoryBookmarks;
 import hearsay.journal.steps.TakenStep;
 import hearsay.story.Cue;
 import hearsay.story.Press;
-import hearsay.story.Renaming;
 import hearsay.story.Story;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -132,26 +129,31 @@ public final class Run {
   }
 
   /// Returns the run of a journal that repeats this one's up to `position`.
-  Run continued(Journal continuation, long position) {
+  ///
+  /// @param where this run's slot, or that of a variation
+  Run continued(Slot where, Journal continuation, long position) {
+    boolean isSame = where.equals(slot);
     int taken = new Place(this, position).taken();
-    var next = new Run(slot, scene, continuation, null, layout);
+    var next = new Run(where, isSame ? scene : where.scene(), continuation, null, layout);
     next.inherited = taken - new Place(next, position).taken();
     next.planned = Math.min(planned, taken);
     next.hurried = Math.min(hurried, taken);
-    next.exit = exit;
-    next.isAdapted = isAdapted;
     next.bookmarks = bookmarks.stream().filter(it -> it.position() <= position).toList();
     next.savedBookmarks = savedBookmarks;
     next.rows = rows;
     next.stages.putAll(stages.headMap(position, true));
-    next.replaced.putAll(replaced.headMap(taken, false));
+    if (isSame) {
+      next.exit = exit;
+      next.isAdapted = isAdapted;
+      next.replaced.putAll(replaced.headMap(taken, false));
+    }
     return next;
   }
 
   /// Returns this run as it was before its first improvised step.
   Run withoutImprovised() {
     long end = before(planned).position();
-    var plain = continued(journal.recordedUntil(end), end);
+    var plain = continued(slot, journal.recordedUntil(end), end);
     plain.counterpart = counterpart;
     plain.exit = null;
     return plain;
@@ -159,28 +161,6 @@ public final class Run {
 
   public Scene scene() {
     return scene;
-  }
-
-  /// Gives this run other names, on both sides of a comparison.
-  void rename(Renaming renaming) {
-    var before = steps().stream().map(TakenStep::step).toList();
-    var after = renaming.steps().apply(before);
-    for (var side : counterpart == null ? List.of(this) : List.of(this, counterpart)) {
-      var own = side.steps();
-      var splits = new HashMap<Long, Step.Split>();
-      for (int i = 0; i < Math.min(own.size(), after.size()); i++) {
-        if (after.get(i) instanceof Step.Split split && !split.equals(before.get(i))) {
-          splits.put(own.get(i).end() - 1, split);
-        }
-      }
-      side.journal.rename(renaming.names().list(), splits);
-      side.lastSnapshot = ClusterSnapshot.EMPTY;
-    }
-  }
-
-  void setScene(Scene next) {
-    scene = next;
-    presses = next.presses();
   }
 
   /// See [Scene#presses].
@@ -237,6 +217,12 @@ public final class Run {
     exit = next;
   }
 
+  /// Notes that the user is about to take a step.
+  void beginAction() {
+    exit = null;
+    slot.touch();
+  }
+
   /// Counts the steps before the [#exit], or else all of them.
   int takenAtExit() {
     return exit == null ? taken() : Math.min(exit.taken(), taken());
@@ -256,7 +242,8 @@ public final class Run {
   /// Takes the refused step out of the scene, with those that are concurrent with it.
   void skipRefused() {
     var refused = Story.firstGroup(unplayed());
-    setScene(scene.keeping(index -> index < planned || index >= planned + refused.size()));
+    scene = scene.keeping(index -> index < planned || index >= planned + refused.size());
+    presses = scene.presses();
     isAdapted |= counterpart != null;
     refusal = null;
   }
@@ -305,6 +292,16 @@ public final class Run {
 
   public boolean isImprovised() {
     return taken() > planned;
+  }
+
+  /// Whether this is a variation in which the user has taken no step of their own.
+  boolean isBareVariation() {
+    return slot.isVariation() && !(slot.isTouched() && isImprovised());
+  }
+
+  /// Whether this is a bare variation of a story's scene. A story's text does not follow it.
+  public boolean isTrial() {
+    return slot.isOfText() && isBareVariation();
   }
 
   /// The scene's steps that are still to come. An improvised step sets them aside.

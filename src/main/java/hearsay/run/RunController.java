@@ -2,6 +2,7 @@ package hearsay.run;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
+import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterFactory;
 import hearsay.cluster.Engine;
 import hearsay.cluster.settings.Capabilities;
@@ -12,6 +13,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.story.Cue;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
+import hearsay.story.Renaming;
 import hearsay.story.Story;
 import java.util.List;
 import java.util.Optional;
@@ -213,7 +215,7 @@ public final class RunController implements AutoCloseable {
         };
     submitStep(() -> {
       if (script.isLive()) {
-        script.live().setExit(null);
+        script.live().beginAction();
         start(Job.Kind.STEP, label, action, callback);
       } else {
         submit(() -> actInPast(label, action, callback));
@@ -229,7 +231,7 @@ public final class RunController implements AutoCloseable {
         /* isReplacing= */ true,
         () -> {
           var run = script.live();
-          run.setExit(null);
+          run.beginAction();
           var restoring =
               callback.after(() -> navigator.returnIfRefused(run, unwrittenPress, taken));
           start(Job.Kind.ALONE, label, action, restoring);
@@ -488,7 +490,8 @@ public final class RunController implements AutoCloseable {
       UnaryOperator<ClusterSettings> change, Runnable done, Consumer<String> otherwise) {
     submit(() -> {
       var run = script.place().run();
-      if (run.taken() == 0 || run.scene().kind() == Scene.Kind.LESSON || !abilities().isBuiltIn()) {
+      boolean isEmpty = run.taken() == 0 && run.scene().source() == null && !run.isTrial();
+      if (isEmpty || run.scene().kind() == Scene.Kind.LESSON || !abilities().isBuiltIn()) {
         otherwise.accept("");
         return;
       }
@@ -507,9 +510,40 @@ public final class RunController implements AutoCloseable {
             navigator.discardVariation();
             submit(() -> otherwise.accept(reason));
           };
+      var slot = Slot.ofVariation(run, variation.scene(), variation.planned(), null);
       launcher.startAgain(
-          launcher.launch(Slot.ofVariation(variation), variation, _ -> {}),
+          launcher.launch(slot, variation, _ -> {}),
           () -> script.live().refusal().ifPresentOrElse(giveUp, done));
+    });
+  }
+
+  /// Like the other overload, for other names of the nodes or sides. The [#draft] has them too.
+  public void vary(Renaming names, Runnable done, Consumer<String> otherwise) {
+    submit(() -> {
+      var run = script.place().run();
+      var obstacle = Cluster.obstacle(run.journal().latest(), settings());
+      if (obstacle.isPresent()) {
+        otherwise.accept(obstacle.get());
+        return;
+      }
+      int taken = script.place().taken();
+      boolean isLive = script.isLive();
+      var plan = run.scene().steps();
+      var scene =
+          new Scene(
+              Scene.Kind.USER,
+              run.scene().setup().withNames(names.names().list()),
+              names.entries(run.scene().isStory() ? plan.subList(0, run.planned()) : plan));
+      launcher.resumeRenamed(
+          run,
+          Slot.ofVariation(run, scene, taken, names),
+          names,
+          () -> {
+            if (!isLive) {
+              navigator.show(script.live(), taken);
+            }
+            done.run();
+          });
     });
   }
 

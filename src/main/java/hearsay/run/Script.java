@@ -227,6 +227,13 @@ public final class Script {
     return kept.find(slot);
   }
 
+  /// Whether a scene has neither a text nor a step.
+  boolean isBlank(Slot slot) {
+    return runOf(slot)
+        .map(it -> it.isBlank() && it.title().isEmpty())
+        .orElseGet(() -> !slot.scene().isStory() && slot.scene().steps().isEmpty());
+  }
+
   /// The scene to which *Back* leads from the start of the one shown.
   Optional<Slot> previous() {
     int index =

@@ -1,5 +1,6 @@
 package hearsay.run;
 
+import hearsay.story.Renaming;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +16,9 @@ final class Slot {
   private OpenStory story = new OpenStory();
   private boolean isDetour;
   private boolean isVariation;
+  private boolean isOfText;
+  private boolean isTouched;
+  private @Nullable Renaming renaming;
   private int entry = -1;
   private @Nullable Variant comparison;
   private int said;
@@ -25,16 +29,39 @@ final class Slot {
     replay = Replay.startOf(scene);
   }
 
-  /// Returns the slot of a scene that repeats the one before it with another setup.
-  static Slot ofVariation(Replay replay) {
-    var slot = new Slot(replay.scene());
+  /// Returns the slot of a scene that repeats `run` with another setup.
+  ///
+  /// @param entry the steps after which the user enters it
+  /// @param renaming null if more than names differ
+  static Slot ofVariation(Run run, Scene scene, int entry, @Nullable Renaming renaming) {
+    var slot = new Slot(scene);
     slot.isVariation = true;
-    slot.entry = replay.planned();
+    slot.isOfText = run.scene().source() != null || run.isTrial();
+    slot.renaming = renaming;
+    slot.entry = entry;
     return slot;
   }
 
   boolean isVariation() {
     return isVariation;
+  }
+
+  /// Whether this is a variation of a scene in the story's text, or of a trial of one.
+  boolean isOfText() {
+    return isOfText;
+  }
+
+  Optional<Renaming> renaming() {
+    return Optional.ofNullable(renaming);
+  }
+
+  /// Whether the user has ever acted in this scene.
+  boolean isTouched() {
+    return isTouched;
+  }
+
+  void touch() {
+    isTouched = true;
   }
 
   /// Whether the user entered a variation after `taken` steps, and has seen no earlier one.
@@ -118,12 +145,6 @@ final class Slot {
             .orElse(null);
     written = steps.isPresent() ? WrittenRun.of(run) : null;
     return steps.isPresent();
-  }
-
-  /// Replaces what this slot keeps by the same with other names.
-  void rename(Replay renamed, @Nullable WrittenRun text) {
-    replay = renamed;
-    written = text;
   }
 
   /// Whether a story has planned this scene.

@@ -1,7 +1,5 @@
 package hearsay.run;
 
-import hearsay.journal.verdict.Settling;
-import hearsay.story.Arrivals;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.ClusterTimeout;
 import hearsay.cluster.Engine;
@@ -12,6 +10,8 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.verdict.Settling;
+import hearsay.story.Arrivals;
 import hearsay.story.Story;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /// Gives the steps of a story their timing: concurrent ones with no delivery between them, early
-/// ones after their [Arrivals], and others after the gossip has settled and the logs are written. Its methods block. Not
-/// thread-safe.
+/// ones after their [Arrivals], and others after the gossip has settled and the logs are written.
+/// Its methods block. Not thread-safe.
 public final class StoryTiming {
   /// How long a message may take to cross its socket.
   private static final Duration SOCKET_LIMIT = Duration.ofSeconds(10);
@@ -126,9 +126,9 @@ public final class StoryTiming {
     }
   }
 
-  /// Plays a scene's steps from index `from` to before `to` as one press. The gossip of the previous
-  /// press finishes at full speed, even in the user's own pause. Between its own steps, gossip
-  /// keeps its pace until `isUrgent`.
+  /// Plays a scene's steps from index `from` to before `to` as one press. The gossip of the
+  /// previous press finishes at full speed, even in the user's own pause. Between its own steps,
+  /// gossip keeps its pace until `isUrgent`.
   void playPress(List<Story.Entry> steps, int from, int to, BooleanSupplier isUrgent)
       throws IOException {
     finishGossip(steps, from);
@@ -258,7 +258,7 @@ public final class StoryTiming {
           .time()
           .pauseWhen(() ->
               (arrivals != null && Arrivals.sinceLastStep(journal) >= arrivals)
-                      || Settling.awaitsOnlyTimeouts(journal.latest()));
+                  || Settling.awaitsOnlyTimeouts(journal.latest()));
     }
     return pausing;
   }

@@ -36,15 +36,22 @@ public final class LectureWriter {
   /// @throws StoryException if a story cannot have that setup, or another scene
   public static Lecture addScene(Lecture lecture, Rule first, ClusterSettings setup)
       throws StoryException {
-    var stories = new ArrayList<>(lecture.stories());
-    stories.replaceAll(it -> it.prose().title() == null ? it.withRule(it.ruleAfter(first)) : it);
     var opening =
         Opening.write(
             setup.rule().isCustom() ? null : setup.rule(),
             StoryWriter.isRandom(setup) ? setup.seed() : null,
             setup,
             0);
-    stories.add(Story.parse(String.join("\n", opening)));
+    return addScene(
+        lecture, first, lecture.stories().size(), Story.parse(String.join("\n", opening)));
+  }
+
+  /// Adds a story without a `scene:` line at an index of the [Lecture#stories].
+  static Lecture addScene(Lecture lecture, Rule first, int index, Story story)
+      throws StoryException {
+    var stories = new ArrayList<>(lecture.stories());
+    stories.replaceAll(it -> it.prose().title() == null ? it.withRule(it.ruleAfter(first)) : it);
+    stories.add(index, story);
     return join(stories);
   }
 

@@ -6,6 +6,7 @@ import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,13 +88,49 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     return new StoryException(RENAME.get("side.unmade"));
   }
 
-  private static String asWord(String typed) {
+  /// Returns a typed name as the notation has it.
+  public static String asWord(String typed) {
     return ShortNotation.plain(typed).strip().replaceAll("[\\h-]+", "_");
   }
 
-  /// Returns this renaming for another scene that shares the `names` line.
-  public Renaming withoutSides() {
-    return new Renaming(names, same -> same);
+  /// Warns of the lines of words that still use a name.
+  ///
+  /// @param former the present name of each node or side that was renamed, by its old one
+  public static List<StoryWarning> staleWords(Lecture lecture, Map<String, String> former) {
+    var warnings = new ArrayList<StoryWarning>();
+    int number = 0;
+    for (var story : lecture.stories()) {
+      var lines = story.prose().text().lines().toList();
+      var commands = lines.stream().map(it -> it.substring(0, endOfCommands(it))).toList();
+      var old =
+          former.keySet().stream()
+              .filter(
+                  it -> commands.stream().noneMatch(line -> uses(line, it)) || NameList.isId(it))
+              .filter(it ->
+                  NameList.isId(former.get(it))
+                      || commands.stream().anyMatch(line -> uses(line, former.get(it))))
+              .toList();
+      for (var line : lines) {
+        int at = ++number;
+        var words = line.substring(endOfCommands(line));
+        old.stream()
+            .filter(it -> !words.startsWith("#") && uses(words, it))
+            .limit(1)
+            .forEach(it ->
+                warnings.add(
+                    StoryWarning.of(at, "advice.renamed", spoken(it), spoken(former.get(it)))));
+      }
+    }
+    return warnings;
+  }
+
+  private static boolean uses(String text, String name) {
+    var words = Pattern.quote(spoken(name));
+    return Pattern.compile("(?U)(?<!\\w)" + words + "s?(?!\\w)").matcher(spoken(text)).find();
+  }
+
+  private static String spoken(String name) {
+    return name.replace('_', ' ');
   }
 
   /// Applies [#steps] to entries whose commands are all steps.
@@ -149,8 +186,8 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     throw new StoryException(RENAME.get("text"));
   }
 
-  /// Returns a line of `story`, or of steps that continue it, with the new names of the nodes.
-  public String line(String line, Story story) {
+  /// Returns a line of `story` with the new names of the nodes.
+  private String line(String line, Story story) {
     int end = LineSlips.isDecoration(line) ? 0 : endOfCommands(line);
     return COMMAND
             .matcher(line.substring(0, end))
@@ -158,7 +195,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
         + line.substring(end);
   }
 
-  private static int endOfCommands(String line) {
+  static int endOfCommands(String line) {
     var words = LectureParser.KEYWORD.matcher(line);
     return words.find() ? words.start() : line.length();
   }
@@ -193,9 +230,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
   private Story withStep(Story story, int index, Story.Entry step) throws StoryException {
     var wanted = new ArrayList<>(story.entries());
     wanted.set(index, step);
-    var notation =
-        step.prefix()
-            + ShortNotation.normalized(names.in(step.command().toString()));
+    var notation = step.prefix() + ShortNotation.normalized(names.in(step.command().toString()));
     var lines = story.prose().text().split("\n", -1);
     int at = Math.max(0, story.sources().get(index).place().line() - 1);
     var line = lines[at];

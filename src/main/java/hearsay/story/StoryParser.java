@@ -38,7 +38,9 @@ final class StoryParser {
 
   /// The verbs that cannot name a process.
   static final List<String> RESERVED =
-      VERBS.stream().filter(it -> !List.of(GossipNotation.VERB, SHOW, ERASE, "timeout").contains(it)).toList();
+      VERBS.stream()
+          .filter(it -> !List.of(GossipNotation.VERB, SHOW, ERASE, "timeout").contains(it))
+          .toList();
 
   /// Where `gossip` is a command even if a process has that name.
   private static final Pattern GOSSIP = Pattern.compile("(?iu)gossip\\h++(tree|push|pull)");

@@ -100,7 +100,8 @@ public final class StoryWriter {
     var start = taken.isEmpty() ? end : journal.snapshotAt(taken.getFirst().begin());
     try {
       StoryBuilder.requireRoom(taken.size() - 1);
-      var text = new StoryWriter(journal, taken, /* isPaused= */ false, stages).write(start, seed, end);
+      var text =
+          new StoryWriter(journal, taken, /* isPaused= */ false, stages).write(start, seed, end);
       Story.parse(text.line()); // applies the limits
       return text;
     } catch (StoryException tooLarge) {

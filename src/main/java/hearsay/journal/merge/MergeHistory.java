@@ -36,7 +36,6 @@ public final class MergeHistory {
   private final NavigableMap<Long, Optional<Heal>> heals = new TreeMap<>();
 
   private final Journal journal;
-  private final int revision;
 
   /// The position of the next entry to read.
   private long position;
@@ -77,14 +76,11 @@ public final class MergeHistory {
 
   public MergeHistory(Journal journal) {
     this.journal = journal;
-    revision = journal.revision();
   }
 
-  /// Returns `known` if it reads this journal with its present names, and otherwise a new history.
+  /// Returns `known` if it reads this journal, and otherwise a new history.
   public static MergeHistory of(Journal journal, @Nullable MergeHistory known) {
-    return known != null && known.journal.equals(journal) && known.revision == journal.revision()
-        ? known
-        : new MergeHistory(journal);
+    return known != null && known.journal.equals(journal) ? known : new MergeHistory(journal);
   }
 
   /// Returns what to show for a snapshot of the journal.

@@ -1,15 +1,15 @@
 package hearsay.journal.steps;
 
-import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.event.JournalEntry;
-import java.util.Comparator;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
+import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Settling;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /// Turns the user's pauses into `pause` and `play` steps, so that a copy of the run holds the same
@@ -66,11 +66,15 @@ public final class ExplicitPauses {
         || after.step() instanceof Step.Leave) {
       return;
     }
-    for (var entry : JournalPages.forward(journal, after.end(), Math.max(after.end(), to)).toList()) {
+    for (var entry :
+        JournalPages.forward(journal, after.end(), Math.max(after.end(), to)).toList()) {
       if (entry.event() instanceof JournalEvent.RequestEnded(var request)
           && request.state() == null
           && request.answers() > 0
-          && at(entry.position()).node(request.node()).filter(NodeSnapshot::isRunning).isPresent()) {
+          && at(entry.position())
+              .node(request.node())
+              .filter(NodeSnapshot::isRunning)
+              .isPresent()) {
         all.add(new TakenStep(new Step.Timeout(), entry.position(), entry.position()));
       }
     }

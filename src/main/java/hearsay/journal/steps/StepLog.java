@@ -20,7 +20,6 @@ public final class StepLog {
   private List<TakenStep> copy = List.of();
   private long position;
   private int forgotten;
-  private int revision;
   private boolean mayInfer = true;
 
   public StepLog(Journal journal) {
@@ -34,11 +33,6 @@ public final class StepLog {
   /// Returns the steps whose beginning the journal still has, in the order in which they began. It
   /// reads only the entries since the last call.
   public List<TakenStep> steps() {
-    if (revision != journal.revision()) {
-      revision = journal.revision();
-      steps.replaceAll(this::renamed);
-      copy = List.copyOf(steps);
-    }
     long end = journal.end();
     var known = steps.isEmpty() ? null : steps.getLast();
     JournalPages.forward(journal, position, end).forEach(this::read);
@@ -61,13 +55,6 @@ public final class StepLog {
   /// Counts the steps that [#steps] has read and left out, because the journal has discarded them.
   public int forgotten() {
     return forgotten;
-  }
-
-  private TakenStep renamed(TakenStep known) {
-    return journal.find(known.end() - 1).map(JournalEntry::event).orElse(null)
-            instanceof JournalEvent.Stepped(Step.Split split, _)
-        ? new TakenStep(split, known.begin(), known.end())
-        : known;
   }
 
   private void read(JournalEntry entry) {

@@ -30,7 +30,7 @@ public final class CaptionActions {
   /// Runs a caption button's action.
   public void run(Caption.Action action) {
     switch (action) {
-      case Caption.Nothing _ -> {}
+      case Caption.Nothing _, Caption.Several _ -> {}
       case Caption.Restart(var node) -> nodes.restart(node);
       case Caption.StartDiscovery _ -> discovery.startDiscovery();
       case Caption.Arrange _ -> positions.clear();

@@ -21,6 +21,7 @@ import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.command.PaceControl;
 import hearsay.ui.model.command.PartitionOffers;
+import hearsay.ui.model.editor.SetupChanges;
 import hearsay.ui.model.editor.StoryEditor;
 import hearsay.ui.model.editor.StoryFiles;
 import hearsay.ui.model.editor.WarningNotice;
@@ -251,9 +252,10 @@ public final class LabViewModel implements AutoCloseable {
     workAlerts = new WorkAlerts(progressFiles, modes, notices);
     diagram = new ShownDiagram(timeline, appearance, panes, presentation, lessons.boxes());
     editor = new StoryEditor(run, storyPlayer, modes, presentation, prompt, captions);
-    renames = new Renames(run, presentation, snapshot::get, editor::renaming);
+    renames = new Renames(run, presentation, snapshot::get, connectEditor());
     var afterLast = new AfterLastStep(timeline, gate, pace, storyPlayer, captions);
-    steps = new Steps(run, modes, presentation, afterLast, lessons, study, picks, editor);
+    steps =
+        new Steps(run, modes, presentation, afterLast, lessons, study, picks, editor.revisions());
     var current = new CurrentSetup(appearance, choice);
     var presets = new Presets(current, panes, lessons, modes, captions, notices);
     pulses.addStill(_ -> presets.onFrame());
@@ -267,7 +269,6 @@ public final class LabViewModel implements AutoCloseable {
 
   private void connectParts() {
     followLessons();
-    connectEditor();
     announceChanges();
   }
 
@@ -302,10 +303,13 @@ public final class LabViewModel implements AutoCloseable {
     new PracticePlayback(modes, study.practice(), timeline, selection, captions);
   }
 
-  private void connectEditor() {
-    choice.setEditor(editor::changeSetup);
-    storyPlayer.setOnOpened(
-        new WarningNotice(notices, editor, appearance.projectorProperty())::onOpened);
+  private SetupChanges connectEditor() {
+    var warnings = new WarningNotice(notices, editor, appearance.projectorProperty());
+    var changes =
+        new SetupChanges(run, storyPlayer, editor, warnings, captions, appearance.presenting());
+    storyPlayer.setOnOpened(warnings::onOpened);
+    choice.setAuthor(changes);
+    return changes;
   }
 
   private void announceChanges() {

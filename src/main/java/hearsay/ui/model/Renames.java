@@ -5,14 +5,14 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.SideNames;
-import hearsay.run.Renamer;
 import hearsay.run.RunController;
+import hearsay.run.Scene;
+import hearsay.run.SideRenaming;
 import hearsay.story.Renaming;
-import hearsay.story.StoryException;
+import hearsay.ui.model.editor.SetupChanges;
 import hearsay.ui.model.presentation.ShownPresentation;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -33,24 +33,21 @@ public final class Renames {
   }
 
   private final RunController run;
-  private final Renamer renamer;
-  private final Executor editor;
+  private final SetupChanges changes;
   private final ShownPresentation presentation;
   private final Supplier<ClusterSnapshot> shown;
   private final ReadOnlyObjectWrapper<@Nullable Target> target = new ReadOnlyObjectWrapper<>();
   private final ReadOnlyStringWrapper refusal = new ReadOnlyStringWrapper("");
 
-  /// @param editor runs a rename, and then follows the story's text
   Renames(
       RunController run,
       ShownPresentation presentation,
       Supplier<ClusterSnapshot> shown,
-      Executor editor) {
-    this.editor = editor;
+      SetupChanges changes) {
+    this.changes = changes;
     this.run = run;
     this.presentation = presentation;
     this.shown = shown;
-    renamer = new Renamer(run.script());
   }
 
   public static String menuText() {
@@ -69,8 +66,11 @@ public final class Renames {
 
   /// Whether anything can be renamed, which lessons, practice problems and recordings forbid.
   public boolean isAvailable() {
+    var own = run.script().place().run();
     return presentation.get().canEditStory()
-        && renamer.isAvailable()
+        && run.script().showsScene()
+        && own.title().isEmpty()
+        && own.scene().kind() != Scene.Kind.LESSON
         && run.abilities().isBuiltIn()
         && !shown.get().isTraced();
   }
@@ -116,7 +116,7 @@ public final class Renames {
 
   /// Returns the text with which the field opens. It is empty for a side that has only a letter.
   public String name(Target wanted) {
-    return wanted.isSide() ? Renamer.sideName(shown.get(), wanted.node()) : title(wanted);
+    return wanted.isSide() ? SideRenaming.sideName(shown.get(), wanted.node()) : title(wanted);
   }
 
   /// Opens the field, if the target can be renamed.
@@ -138,21 +138,27 @@ public final class Renames {
     if (renamed == null || typed.equals(name(renamed))) {
       cancel();
     } else {
-      run.submit(() -> editor.execute(() -> rename(renamed, typed)));
+      run.submit(() -> rename(renamed, typed));
     }
   }
 
   private void rename(Target renamed, String typed) {
-    var reason = "";
-    try {
-      if (isAvailable() && renamed.isSide()) {
-        renamer.renameSide(renamed.node(), typed);
-      } else if (isAvailable()) {
-        renamer.renameNode(renamed.node(), typed);
-      }
-    } catch (StoryException refused) {
-      reason = String.valueOf(refused.getMessage());
+    var node = renamed.node();
+    SetupChanges.Naming naming =
+        place ->
+            renamed.isSide()
+                ? SideRenaming.of(place, node, typed)
+                : Renaming.ofNode(
+                    node, typed, place.snapshot().names(), SideRenaming.namesIn(place.run()));
+    if (isAvailable()) {
+      var name = typed.isBlank() && !renamed.isSide() ? node : typed;
+      changes.rename(name(renamed), name, naming, reason -> close(renamed, reason));
+    } else {
+      close(renamed, "");
     }
+  }
+
+  private void close(Target renamed, String reason) {
     if (renamed.equals(target.get())) { // the user may have gone on to another name
       refusal.set(reason);
       target.set(reason.isEmpty() ? null : renamed);

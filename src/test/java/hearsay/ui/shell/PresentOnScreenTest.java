@@ -274,7 +274,7 @@ class PresentOnScreenTest {
       var editor = hall.model().editor();
       editor.open();
       hall.settle();
-      editor.type(editor.textProperty().get().replace(TITLE, "Edited"));
+      editor.text().type(editor.text().textProperty().get().replace(TITLE, "Edited"));
 
       hall.press(F5);
       assertAudienceSees(LAPTOP, "Edited");
@@ -285,7 +285,7 @@ class PresentOnScreenTest {
       editor.open();
       hall.settle();
       assertThat(hall.model().appearance().presenting().get()).isFalse();
-      assertThat(editor.textProperty().get()).contains("Edited");
+      assertThat(editor.text().textProperty().get()).contains("Edited");
     });
   }
 
@@ -296,7 +296,7 @@ class PresentOnScreenTest {
       var editor = hall.model().editor();
       editor.open();
       hall.settle();
-      editor.type(editor.textProperty().get().replace(TITLE, "Edited"));
+      editor.text().type(editor.text().textProperty().get().replace(TITLE, "Edited"));
 
       hall.press(F5);
 

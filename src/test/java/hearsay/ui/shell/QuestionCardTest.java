@@ -134,7 +134,7 @@ class QuestionCardTest {
     ask();
     lab.run(() -> lab.node("#storyText").requestFocus());
     lab.robot().type(KeyCode.SPACE);
-    lab.until(lab.viewModel().editor()::isEdited);
+    lab.until(lab.viewModel().editor().text()::isEdited);
     lab.robot().type(KeyCode.BACK_SPACE, KeyCode.TAB);
     untilFocused("keep");
     lab.run(() -> lab.node("#storyText").requestFocus());

@@ -169,7 +169,7 @@ class RightToLeftOnScreenTest {
       assertThat(area.isWrapText()).isTrue();
 
       area.replaceText(0, area.getLength(), LONG);
-      hall.model().editor().apply();
+      hall.model().editor().revisions().apply();
       hall.settle();
       check(hall.root());
       assertThat(drawn(hall.root().lookup("#storyStatus")).map(Text::getText)).contains("העדכון");

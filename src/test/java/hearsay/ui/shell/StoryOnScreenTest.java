@@ -96,7 +96,8 @@ class StoryOnScreenTest {
 
     lab.robot().write(" p3").type(KeyCode.PAGE_DOWN).push(KeyCode.SHORTCUT, KeyCode.ENTER);
 
-    lab.until(() -> lab.viewModel().editor().mistakeProperty().get() != null && area.isFocused());
+    lab.until(
+        () -> lab.viewModel().editor().text().mistakeProperty().get() != null && area.isFocused());
     lab.robot().push(KeyCode.SHORTCUT, KeyCode.Z);
     lab.until(() -> !area.getText().contains("p3"));
     untilValues("1", "0", "0");

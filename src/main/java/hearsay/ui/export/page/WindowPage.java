@@ -53,7 +53,7 @@ public record WindowPage(StoryFiles stories, Recordings recordings) {
     var scenes = draft.lecture().scenes();
     boolean choosesStage = scenes.getFirst().presses().getFirst().show() != null;
     var remark =
-        stories.editor().isEdited()
+        stories.editor().text().isEdited()
             ? TEXTS.get("unapplied")
             : draft.omissions().stream()
                 .findFirst()

@@ -1,7 +1,12 @@
 package hearsay.ui.model.editor;
 
 import hearsay.story.Lecture;
+import hearsay.story.Renaming;
+import hearsay.story.StoryWarning;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +27,9 @@ final class StoryDocument {
   /// The story as it was last edited or saved, with clicked steps but without unapplied typing.
   private @Nullable Lecture edited;
 
+  /// The present name of each node or side that the user has renamed, by its old one.
+  private final Map<String, String> formerNames = new LinkedHashMap<>();
+
   StoryDocument(String opened) {
     keptText = opened;
   }
@@ -40,6 +48,16 @@ final class StoryDocument {
   /// Notes that the story with this text is in the file.
   void markKept(String text) {
     keptText = text;
+  }
+
+  void noteRenamed(String old, String name) {
+    formerNames.replaceAll((_, known) -> known.equals(old) ? name : known);
+    formerNames.put(old, name);
+    formerNames.keySet().removeIf(it -> it.isEmpty() || it.equals(name));
+  }
+
+  List<StoryWarning> staleWords(Lecture story) {
+    return Renaming.staleWords(story, formerNames);
   }
 
   void giveUp() {

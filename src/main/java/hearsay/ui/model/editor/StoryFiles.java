@@ -79,7 +79,7 @@ public record StoryFiles(
     player.play(
         story,
         () -> {},
-        () -> editor.shownDocument().setSaved(file, story.text()),
+        () -> editor.text().shownDocument().setSaved(file, story.text()),
         wrong -> offerRepair(file, story.text(), wrong));
   }
 
@@ -95,7 +95,7 @@ public record StoryFiles(
 
   /// The file to which [#save] writes the story.
   public Optional<Path> file() {
-    return Optional.ofNullable(editor.document().file);
+    return Optional.ofNullable(editor.text().document().file);
   }
 
   /// Whether [#save] saves a recording, because a story would lack what matters: the events and
@@ -114,7 +114,7 @@ public record StoryFiles(
       if (savesRecording()) {
         recordings.save(dialogs);
       } else if (hasText(dialogs)) {
-        inOwnFile(editor.document(), dialogs, () -> {}, this::write);
+        inOwnFile(editor.text().document(), dialogs, () -> {}, this::write);
       }
     });
   }
@@ -122,7 +122,7 @@ public record StoryFiles(
   public void saveAs(SaveDialogs dialogs) {
     run.submit(() -> {
       if (hasText(dialogs)) {
-        inChosenFile(editor.document(), dialogs, () -> {}, this::write);
+        inChosenFile(editor.text().document(), dialogs, () -> {}, this::write);
       }
     });
   }
@@ -150,25 +150,28 @@ public record StoryFiles(
 
   /// Lists the stories with edits that are in no file.
   public List<UnsavedWork> unsaved() {
-    return editor.unsavedDocuments().stream().map(this::work).toList();
+    return editor.text().unsavedDocuments().stream().map(this::work).toList();
   }
 
   private UnsavedWork work(StoryDocument document) {
     var file = document.file;
     return new UnsavedWork(
-        new UnsavedWork.StoryText(editor.hasUnsavedTyping() && document.equals(editor.document())),
+        new UnsavedWork.StoryText(
+            editor.text().hasUnsavedTyping() && document.equals(editor.text().document())),
         file == null ? TEXTS.phrase("unsaved.untitled") : TEXTS.phrase("unsaved.file", name(file)),
         (dialogs, then) -> inOwnFile(document, dialogs, then, request -> write(document, request)));
   }
 
   /// Writes any story. One that the editor is not showing is written as the editor last had it.
   private void write(StoryDocument document, Request request) {
-    boolean isInEditor = document.equals(editor.document());
-    if (isInEditor && editor.shownProperty().get() && document.equals(editor.shownDocument())) {
+    boolean isInEditor = document.equals(editor.text().document());
+    if (isInEditor
+        && editor.shownProperty().get()
+        && document.equals(editor.text().shownDocument())) {
       write(request);
     } else {
       var applied = document.unsaved().map(Lecture::text).orElse("");
-      var text = isInEditor && editor.isEdited() ? editor.textProperty().get() : applied;
+      var text = isInEditor && editor.text().isEdited() ? editor.text().get() : applied;
       Function<Path, String> message = file -> TEXTS.get("saved.text", name(file));
       write(new Content(document, text, applied, message, Optional.empty()), request);
     }
@@ -181,7 +184,7 @@ public record StoryFiles(
       return false;
     }
     var draft = run.draft();
-    if (editor.isEdited() || !draft.text().isEmpty()) {
+    if (editor.text().isEdited() || !draft.text().isEmpty()) {
       return true;
     }
     var reason = draft.omissions().stream().findFirst().orElse(TEXTS.get("save.empty"));
@@ -198,7 +201,8 @@ public record StoryFiles(
     var inside =
         run.draft().extended().stream()
             .filter(StoryDraft.Extension::isInside)
-            .filter(_ -> !request.mayReplace && !editor.shownProperty().get() && !editor.isEdited())
+            .filter(_ ->
+                !request.mayReplace && !editor.shownProperty().get() && !editor.text().isEdited())
             .findFirst();
     inside.ifPresentOrElse(
         it ->
@@ -212,12 +216,12 @@ public record StoryFiles(
   /// Applies edited text first if nothing speaks against it, so that the stage matches the file.
   private void writeShown(Request request) {
     if (hasText(request.dialogs)) {
-      if (editor.isEdited() && editor.loss().isEmpty()) {
-        editor.apply();
+      if (editor.text().isEdited() && !editor.revisions().losesPart()) {
+        editor.revisions().apply();
       }
       run.submit(() -> {
         var draft = run.draft();
-        editor.shownDocument().setEdited(draft.lecture(), /* hasText= */ true);
+        editor.text().shownDocument().setEdited(draft.lecture(), /* hasText= */ true);
         adopt(draft);
         run.submit(() -> write(content(draft), request));
       });
@@ -225,10 +229,10 @@ public record StoryFiles(
   }
 
   private Content content(StoryDraft draft) {
-    boolean isEdited = editor.isEdited();
+    boolean isEdited = editor.text().isEdited();
     return new Content(
-        editor.document(),
-        isEdited ? editor.textProperty().get() : draft.text(),
+        editor.text().document(),
+        isEdited ? editor.text().get() : draft.text(),
         draft.text(),
         file -> isEdited ? editedMessage(file) : savedMessage(file, draft),
         draft.omissions().stream().findFirst());
@@ -237,7 +241,9 @@ public record StoryFiles(
   /// Makes saved clicks part of the story. *Return to story* would discard them as improvised, and
   /// the next save would take them out of the file.
   private void adopt(StoryDraft draft) {
-    if (run.script().story().isExtendedBy(draft) && !editor.isEdited() && editor.canAdopt()) {
+    if (run.script().story().isExtendedBy(draft)
+        && !editor.text().isEdited()
+        && editor.revisions().canAdopt()) {
       player.start(draft.lecture(), /* isRevision= */ true, () -> {});
     }
   }
@@ -266,7 +272,7 @@ public record StoryFiles(
           document.savedText = content.text; // a second save may follow before the next frame
           return () -> {
             document.file = file;
-            document.isFileAhead = isTyped && editor.isEdited();
+            document.isFileAhead = isTyped && editor.text().isEdited();
             document.markKept(content.applied);
             recordings.activity().addRecentFile(file);
             confirmation.dismiss(); // it may be about unsaved edits
@@ -284,7 +290,8 @@ public record StoryFiles(
   }
 
   private String editedMessage(Path file) {
-    return TEXTS.get(editor.parse().isPresent() ? "saved.unapplied" : "saved.wrong", name(file));
+    return TEXTS.get(
+        editor.text().parse().isPresent() ? "saved.unapplied" : "saved.wrong", name(file));
   }
 
   private String savedMessage(Path file, StoryDraft draft) {

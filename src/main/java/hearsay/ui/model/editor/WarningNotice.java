@@ -3,8 +3,10 @@ package hearsay.ui.model.editor;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.story.Lecture;
+import hearsay.story.StoryWarning;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import java.util.List;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +29,11 @@ public final class WarningNotice {
   }
 
   public void onOpened(Lecture story) {
-    var warnings = story.warnings();
-    if (!warnings.isEmpty() && !isProjected.getValue()) {
+    show(story.warnings());
+  }
+
+  void show(List<StoryWarning> warnings) {
+    if (!warnings.isEmpty() && !isProjected.getValue() && !editor.shownProperty().get()) {
       var first = new ProcessNames.Verbatim(warnings.getFirst().message());
       var problem = TEXTS.phrase("warning.opened", first, warnings.size() - 1);
       notice = new Notice(problem, TEXTS.phrase("repair"), editor::open, /* isInfo= */ true);

@@ -79,9 +79,6 @@ public final class Timeline {
   /// The last viewed position in the running cluster's history; 0 if none.
   private long lastViewedPosition;
 
-  /// The [Journal#revision] of the previous frame.
-  private int revision;
-
   private long lastRealNanos;
 
   /// @param presses runs a command in its turn
@@ -448,10 +445,6 @@ public final class Timeline {
     bookmarkModel.removeBefore(begin.get());
     isJumping |= !language.equals(Language.current());
     language = Language.current();
-    if (revision != source.revision()) {
-      revision = source.revision();
-      isJumping = true;
-    }
     var showing = live.get() ? now(reading, clusterNow, wallNow) : past(realNanos - lastRealNanos);
     shown = showing.snapshot();
     isJumping = false;

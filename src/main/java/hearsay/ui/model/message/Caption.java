@@ -5,6 +5,7 @@ import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /// Brief feedback in the line of the status bar, with an optional action button.
@@ -43,6 +44,17 @@ public record Caption(Object content, Action action) {
   /// Any other command, with the label of its button.
   public record Run(Phrase label, Runnable command) implements Action {}
 
+  /// Several commands, each with a button.
+  public record Several(List<Run> offers) implements Action {}
+
+  public static Action anyOf(List<Run> offers) {
+    return switch (offers.size()) {
+      case 0 -> new Nothing();
+      case 1 -> offers.getFirst();
+      default -> new Several(List.copyOf(offers));
+    };
+  }
+
   public static Caption of(String text) {
     return new Caption(text, new Nothing());
   }
@@ -74,10 +86,10 @@ public record Caption(Object content, Action action) {
     return !(action instanceof Nothing);
   }
 
-  /// The button's label; empty if there is no action.
+  /// The button's label; empty unless there is exactly one.
   public String actionText() {
     return switch (action) {
-      case Nothing _ -> "";
+      case Nothing _, Several _ -> "";
       case RestoreBookmark _ -> TEXTS.get("undo");
       case Restart(var node) -> TEXTS.get("restart", node);
       case StartDiscovery _ -> TEXTS.get("start");

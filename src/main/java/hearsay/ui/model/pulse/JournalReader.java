@@ -59,9 +59,6 @@ public final class JournalReader {
   /// Reads new journal entries if the rate limit allows. If `journal` differs from the instance
   /// last read, reading restarts from the beginning.
   public Reading read(Journal journal) {
-    if (cursor.isRenamed(journal)) {
-      skip(journal, cursor.position());
-    }
     if (!rate.isDue(scheduler.nanoTime())) {
       return collector.drain(lastRead);
     }
@@ -87,10 +84,7 @@ public final class JournalReader {
 
   /// Passes over the entries that a journal has so far, because they repeat an earlier run.
   public void skip(Journal journal) {
-    skip(journal, journal.end());
-  }
-
-  private void skip(Journal journal, long end) {
+    long end = journal.end();
     while (cursor.advance(journal, end)) {
       collector.fresh.clear();
     }

@@ -27,15 +27,16 @@ import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.message.Confirmation;
 import hearsay.ui.model.message.Notices;
 import hearsay.ui.model.settings.LabSettings;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.ReadOnlyObjectWrapper;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster's rule and durability. A change plays the steps again without asking, because *Back*
 /// returns to the earlier run. Application thread only.
@@ -63,7 +64,16 @@ public final class ClusterChoice {
   /// The latest built-in rule, which stands in for a custom rule wherever a setup is kept.
   private Rule builtInRule;
 
-  private Predicate<UnaryOperator<ClusterSettings>> editor = _ -> false;
+  private @Nullable Author author;
+
+  /// The owner of the story's text, whose scenes a variation must not change.
+  public interface Author {
+    /// Makes what the editor shows a part of the story, and then runs `vary`.
+    void beforeVariation(Runnable vary);
+
+    /// Returns the ways to take the variation shown into the text.
+    List<Caption.Run> afterVariation();
+  }
 
   public ClusterChoice(
       RunController run,
@@ -89,9 +99,8 @@ public final class ClusterChoice {
     logged.set(settings.isLogged());
   }
 
-  /// Lets the editor handle a change of the setup first. `changesSetup` returns true if it has.
-  public void setEditor(Predicate<UnaryOperator<ClusterSettings>> changesSetup) {
-    editor = changesSetup;
+  public void setAuthor(Author owner) {
+    author = owner;
   }
 
   public ReadOnlyObjectProperty<Rule> ruleProperty() {
@@ -132,7 +141,8 @@ public final class ClusterChoice {
   public void askFor(Rule wanted) {
     ifReplaceable(() -> {
       if (gossip.allows(wanted)) {
-        vary(setupWith(wanted), it -> it.withBug(InjectedBug.NONE).withRule(wanted));
+        var fresh = setupWith(wanted); // it has the logs that another rule may have turned off
+        vary(fresh, it -> it.withBug(InjectedBug.NONE).withRule(wanted).withLog(fresh.isLogged()));
       }
     });
   }
@@ -199,27 +209,28 @@ public final class ClusterChoice {
   /// Plays the scene's steps again with a changed setup. If they do not suit it, it says why and
   /// starts over with `fresh`.
   private void vary(ClusterSettings fresh, UnaryOperator<ClusterSettings> change) {
-    confirm(
-        fresh,
+    var owner = Objects.requireNonNull(author);
+    Runnable vary =
         () -> {
-          if (editor.test(change)) {
-            return;
-          }
           var before = run.setup();
+          var shown = run.script().place().run();
+          boolean hasSteps = !shown.steps().isEmpty() || !shown.scene().steps().isEmpty();
           run.vary(
-              it -> new SetupChange(it, change.apply(it)).checked(),
-              () -> announce(new SetupChange(before, run.setup())),
+              it -> hasSteps ? new SetupChange(it, change.apply(it)).checked() : change.apply(it),
+              () -> announce(new SetupChange(before, run.setup()), owner.afterVariation()),
               reason -> begin(fresh, () -> explain(reason)));
-        });
+        };
+    confirm(fresh, () -> owner.beforeVariation(vary));
   }
 
-  private void announce(SetupChange change) {
-    var variant = change.comparison().filter(_ -> run.comparison().isEmpty());
-    Caption.Action offer =
-        variant.isEmpty()
-            ? new Caption.Nothing()
-            : new Caption.Run(TEXTS.phrase("choice.compare"), () -> askFor(variant.get()));
-    captions.offer(change.description(), offer);
+  private void announce(SetupChange change, List<Caption.Run> forAuthor) {
+    var offers = new ArrayList<>(forAuthor);
+    change
+        .comparison()
+        .filter(_ -> run.comparison().isEmpty())
+        .ifPresent(
+            it -> offers.add(new Caption.Run(TEXTS.phrase("choice.compare"), () -> askFor(it))));
+    captions.offer(change.description(), Caption.anyOf(offers));
     if (run.script().outline().isAside()) { // nothing else tells the class whose rule it sees
       captions.hold();
     }

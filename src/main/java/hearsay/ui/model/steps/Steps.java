@@ -1,10 +1,10 @@
 package hearsay.ui.model.steps;
 
-import hearsay.journal.text.StepText;
-import hearsay.journal.event.Step;
 import hearsay.base.text.Texts;
+import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.TakenStep;
+import hearsay.journal.text.StepText;
 import hearsay.run.Outline;
 import hearsay.run.Run;
 import hearsay.run.RunController;
@@ -69,6 +69,10 @@ public final class Steps {
 
     /// Does the same for *Next*, which would pass over typed lines unless they are applied first.
     void keepingEdits(Runnable next);
+
+    /// Takes back a change of the setup that the story has just kept. Returns false if there is
+    /// none.
+    boolean undoChange();
   }
 
   public Steps(
@@ -131,7 +135,9 @@ public final class Steps {
           captions.showText(TEXTS.phrase("back.secret"));
         } else if (topic.now().filter(Watching::isAtStart).isEmpty()) {
           captions.clear();
-          run.back();
+          if (!edits.undoChange()) {
+            run.back();
+          }
         }
       }
     }

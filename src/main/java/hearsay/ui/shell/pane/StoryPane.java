@@ -7,6 +7,7 @@ import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.editor.DraftMerge;
 import hearsay.ui.model.editor.StoryEditor;
+import hearsay.ui.model.editor.StoryText;
 import hearsay.ui.shell.action.Shortcut;
 import java.util.Arrays;
 import java.util.List;
@@ -51,6 +52,9 @@ public final class StoryPane extends VBox {
   /// Whether the area is taking the model's text. It drops control characters, which is no edit.
   private boolean isFollowing;
 
+  /// The story whose text the area has.
+  private @Nullable Object story;
+
   private StoryPane(StoryEditor editor, Consumer<Window> save, Node home) {
     this.editor = editor;
     this.home = home;
@@ -64,17 +68,18 @@ public final class StoryPane extends VBox {
     LocalizedBindings.bind(area.accessibleTextProperty(), () -> TEXTS.get("editor.title"));
     var numbered = new BorderPane(area);
     numbered.setLeft(
-        new LineNumbers(area, editor.mistakeProperty().map(StoryEditor.Mistake::line).orElse(0)));
+        new LineNumbers(
+            area, editor.text().mistakeProperty().map(StoryText.Mistake::line).orElse(0)));
     setVgrow(numbered, Priority.ALWAYS);
     getChildren().addAll(hints(), additions(), numbered, status(), buttons(save));
     addEventFilter(KeyEvent.KEY_PRESSED, this::pressed);
-    editor.textProperty().subscribe(this::follow);
-    editor.lineProperty().subscribe((_, _) -> showPlace());
-    editor.mistakeProperty().subscribe(this::mark);
+    editor.text().textProperty().subscribe(this::follow);
+    editor.text().lineProperty().subscribe((_, _) -> showPlace());
+    editor.text().mistakeProperty().subscribe(this::mark);
     area.textProperty()
         .subscribe((_, typed) -> {
           if (!isFollowing) {
-            editor.type(typed);
+            editor.text().type(typed);
           }
         });
   }
@@ -104,7 +109,7 @@ public final class StoryPane extends VBox {
       return false;
     }
     return (code == KeyCode.PAGE_DOWN || code == KeyCode.PAGE_UP)
-        ? pane.editor.isEdited()
+        ? pane.editor.text().isEdited()
         : code.isNavigationKey() || code.isDigitKey() || code == KeyCode.ENTER;
   }
 
@@ -119,7 +124,7 @@ public final class StoryPane extends VBox {
       Platform.runLater(() -> {
         area.requestFocus();
         showPlace();
-        mark(editor.mistakeProperty().get());
+        mark(editor.text().mistakeProperty().get());
       });
     }
   }
@@ -149,9 +154,9 @@ public final class StoryPane extends VBox {
 
   private Node additions() {
     return row(
-        addition("editor.words", "storyWords", editor::addWords),
-        addition("editor.question", "storyQuestion", editor::addQuestion),
-        addition("editor.scene", "storyScene", editor::addScene));
+        addition("editor.words", "storyWords", editor.additions()::addWords),
+        addition("editor.question", "storyQuestion", editor.additions()::addQuestion),
+        addition("editor.scene", "storyScene", editor.additions()::addScene));
   }
 
   /// A button that inserts lines, and puts the caret where the user types next.
@@ -178,18 +183,18 @@ public final class StoryPane extends VBox {
     LocalizedBindings.bind(
         status.textProperty(),
         () -> {
-          var mistake = editor.mistakeProperty().get();
+          var mistake = editor.text().mistakeProperty().get();
           return mistake == null
-              ? editor.statusProperty().get()
+              ? editor.text().statusProperty().get()
               : TEXTS.get("editor.status.wrong", mistake.message());
         },
-        editor.mistakeProperty(),
-        editor.statusProperty());
+        editor.text().mistakeProperty(),
+        editor.text().statusProperty());
     var warnings = FormControls.label("", "story-warnings");
     warnings.setId("storyWarnings");
     warnings.setMinHeight(USE_PREF_SIZE);
     warnings.setMaxWidth(Double.MAX_VALUE);
-    warnings.textProperty().bind(editor.warningsProperty());
+    warnings.textProperty().bind(editor.text().warningsProperty());
     warnings.textProperty().subscribe(text -> Visibility.set(warnings, !text.isEmpty()));
     var remarks = new VBox(status, warnings);
     remarks.getStyleClass().add("story-remarks");
@@ -257,23 +262,27 @@ public final class StoryPane extends VBox {
 
   private void apply() {
     home.requestFocus();
-    editor.apply();
+    editor.revisions().apply();
   }
 
   private void follow(String text) {
     if (!text.equals(area.getText())) {
       isFollowing = true;
-      if (editor.isEdited()) {
+      if (editor.text().identity().equals(story)) {
         patch(text);
       } else {
-        area.setText(text);
+        area.setText(text); // this empties the undo list
+      }
+      if (!editor.text().isEdited()) {
         showPlace();
       }
       isFollowing = false;
     }
+    story = editor.text().identity();
   }
 
-  /// Replaces only what differs, which keeps the selection, the scroll position and the undo list.
+  /// Replaces only what differs, which keeps the selection and the scroll position. It is one step
+  /// of the undo list.
   private void patch(String text) {
     var old = area.getText();
     int anchor = DraftMerge.movedCaret(old, area.getAnchor(), text);
@@ -285,15 +294,18 @@ public final class StoryPane extends VBox {
       oldEnd--;
       end--;
     }
-    area.replaceText(start, oldEnd, text.substring(start, end));
+    // The area joins an insertion to the typing next to it, but never a replacement.
+    start = Math.max(0, start - 1);
+    int more = Math.min(1, old.length() - oldEnd);
+    area.replaceText(start, oldEnd + more, text.substring(start, end + more));
     area.selectRange(anchor, caret);
   }
 
   private void showPlace() {
-    showLine(editor.lineProperty().get());
+    showLine(editor.text().lineProperty().get());
   }
 
-  private void mark(StoryEditor.@Nullable Mistake mistake) {
+  private void mark(StoryText.@Nullable Mistake mistake) {
     pseudoClassStateChanged(WRONG, mistake != null);
     if (mistake != null) {
       home.requestFocus(); // FocusGuard takes the focus away if it comes from a hidden button

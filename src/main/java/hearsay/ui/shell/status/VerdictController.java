@@ -3,6 +3,7 @@ package hearsay.ui.shell.status;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.GossipText;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -21,6 +22,7 @@ import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.GraphViewport;
 import hearsay.ui.timeline.BookmarkEditor;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +86,7 @@ public final class VerdictController {
   @FXML private Label captionText;
   @FXML private Label firstHint;
   @FXML private Button captionAction;
+  @FXML private HBox offers;
   @FXML private Button dismiss;
   @FXML private Button fire;
 
@@ -292,11 +295,24 @@ public final class VerdictController {
     boolean isForPresenter =
         isLecturing() && !(occupant == ClaimKind.CAPTION && caption().concernsClass());
     Visibility.set(captionAction, !captionAction.getText().isEmpty() && !isForPresenter);
+    showOffers(action(occupant) instanceof Caption.Several(var all) ? all : List.of());
     Visibility.set(dismiss, notice.isPresent());
     Visibility.set(fire, occupant == ClaimKind.QUEUED_UPDATES);
     Visibility.set(note, occupant == ClaimKind.BOOKMARK || occupant == ClaimKind.BOOKMARK_EDITOR);
     why.setVisible(!areControlsHidden() || pill.isHover());
     why.setDisable(viewModel.verdict().hiddenProperty().get() || occupant == ClaimKind.PROGRESS);
+  }
+
+  private void showOffers(List<Caption.Run> all) {
+    if (!all.equals(offers.getUserData())) {
+      offers.setUserData(all);
+      offers.getChildren().clear();
+      all.forEach(it ->
+          offers
+              .getChildren()
+              .add(FormControls.button(it.label()::toString, it.label().key(), it.command())));
+      Visibility.set(offers, !all.isEmpty());
+    }
   }
 
   /// A presenter is told the way back to the story.

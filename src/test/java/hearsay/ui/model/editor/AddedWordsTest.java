@@ -70,7 +70,7 @@ class AddedWordsTest {
     editAfter(SETUP + story, presses);
 
     user.addWords("new");
-    user.act(user.editor::apply);
+    user.act(user.editor.revisions()::apply);
 
     assertThat(text()).as(kind).isEqualTo(SETUP + expected);
     assertThat(press().text()).isEqualTo("new");
@@ -101,7 +101,7 @@ class AddedWordsTest {
     back();
     user.addWords("first");
 
-    user.act(user.editor::apply);
+    user.act(user.editor.revisions()::apply);
 
     assertThat(text())
         .containsSubsequence("ask: q/", "n1+1>m1/say: first/n2+1>m2/")
@@ -157,10 +157,10 @@ class AddedWordsTest {
     editAfter(SETUP, 0);
     user.addWords("");
 
-    user.act(() -> user.editor.addWords(_ -> {}));
+    user.act(() -> user.editor.additions().addWords(_ -> {}));
 
     assertThat(text()).isEqualTo(SETUP + "say: /");
-    assertThat(user.editor.mistakeProperty().get()).extracting("line").isEqualTo(3);
+    assertThat(user.editor.text().mistakeProperty().get()).extracting("line").isEqualTo(3);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -201,7 +201,7 @@ class AddedWordsTest {
     user.model.steps().next();
     user.lab.until(() -> user.lab.value("n1") == 1);
 
-    user.editor.addQuestion(_ -> {});
+    user.editor.additions().addQuestion(_ -> {});
     user.lab.pulse();
 
     assertThat(text()).containsSubsequence("pause/n1+1/ask: ", "play/");

@@ -59,27 +59,27 @@ final class Author implements AutoCloseable {
   }
 
   String text() {
-    return editor.textProperty().get();
+    return editor.text().textProperty().get();
   }
 
   void edit(String from, String to) {
     act(editor::open);
     assertThat(text()).contains(from);
-    act(() -> editor.type(text().replace(from, to)));
+    act(() -> editor.text().type(text().replace(from, to)));
   }
 
   /// Clicks *Add words*, and types at the caret.
   void addWords(String words) {
-    act(() -> editor.addWords(caret -> fillIn(caret, words)));
+    act(() -> editor.additions().addWords(caret -> fillIn(caret, words)));
   }
 
   /// Clicks *Add question*, and types the question and its choices.
   void addQuestion(String question, String right, String... wrong) {
-    act(() -> editor.addQuestion(caret -> fillIn(caret, question, right, wrong)));
+    act(() -> editor.additions().addQuestion(caret -> fillIn(caret, question, right, wrong)));
   }
 
   void fillIn(int caret, String words) {
-    editor.type(new StringBuilder(text()).insert(caret, words).toString());
+    editor.text().type(new StringBuilder(text()).insert(caret, words).toString());
   }
 
   void fillIn(int caret, String question, String right, String... wrong) {

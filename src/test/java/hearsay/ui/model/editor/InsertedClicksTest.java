@@ -100,7 +100,7 @@ class InsertedClicksTest {
     editAfter(SETUP + QUESTION, 1);
     user.increment("n2");
 
-    user.act(user.editor::apply);
+    user.act(user.editor.revisions()::apply);
 
     assertThat(text()).isEqualTo(SETUP + QUESTION + "show graph/n2+1/");
     assertThat(outline().press().orElseThrow().kind()).isEqualTo(Press.Kind.ASK);
@@ -160,7 +160,7 @@ class InsertedClicksTest {
     user.act(() -> user.model.nodes().remove("n3"));
 
     assertThat(text()).startsWith(story + "/scene:/").endsWith("n1+1/leave n3/");
-    var why = user.editor.statusProperty().get();
+    var why = user.editor.text().statusProperty().get();
     assertThat(why).startsWith(TEXTS.get("apart", "")).contains("n3+1");
     user.next();
     assertThat(text()).endsWith("leave n3/");
@@ -176,7 +176,7 @@ class InsertedClicksTest {
     user.increment("n3");
 
     assertThat(text()).startsWith(story + "/scene:/");
-    assertThat(user.editor.statusProperty().get()).startsWith(TEXTS.get("apart", ""));
+    assertThat(user.editor.text().statusProperty().get()).startsWith(TEXTS.get("apart", ""));
   }
 
   @Test

@@ -81,16 +81,20 @@ final class RandomEdits {
     switch (random.nextInt(16)) {
       case 0, 1, 2 -> take("next", steps::next);
       case 3 -> take("back", steps::back);
-      case 4 -> take("apply", user.editor::apply);
+      case 4 -> take("apply", user.editor.revisions()::apply);
       case 5, 6, 7 -> type();
       case 8 -> takeAny(otherActions());
-      case 9 -> take("add words", () -> user.editor.addWords(at -> user.fillIn(at, newWords())));
+      case 9 ->
+          take(
+              "add words",
+              () -> user.editor.additions().addWords(at -> user.fillIn(at, newWords())));
       case 10 ->
           take(
               "add question",
               () ->
-                  user.editor.addQuestion(
-                      at -> user.fillIn(at, newWords(), newWords(), newWords())));
+                  user.editor
+                      .additions()
+                      .addQuestion(at -> user.fillIn(at, newWords(), newWords(), newWords())));
       default -> takeAny(clicks());
     }
   }
@@ -130,7 +134,7 @@ final class RandomEdits {
         int index = Math.max(0, mistake.line() - 1);
         lines.set(index, lines.get(index).replaceFirst("^caption: Word", "note: Word"));
       }
-      user.editor.type(String.join("\n", lines) + "\n");
+      user.editor.text().type(String.join("\n", lines) + "\n");
     }
   }
 
@@ -141,7 +145,7 @@ final class RandomEdits {
   private Map<String, Runnable> otherActions() {
     var delivery = user.model.delivery();
     var actions = new LinkedHashMap<String, Runnable>();
-    actions.put("new scene", () -> user.editor.addScene(_ -> {}));
+    actions.put("new scene", () -> user.editor.additions().addScene(_ -> {}));
     actions.put("manual mode", delivery::toggle);
     actions.put(
         "reopen",
@@ -214,7 +218,7 @@ final class RandomEdits {
                 "note: %s",
                 "# %s"));
     int lines = (int) user.text().lines().count();
-    int place = user.editor.lineProperty().get();
+    int place = user.editor.text().lineProperty().get();
     type(form, any(List.of(lines, place, random.nextInt(lines + 1))));
   }
 
@@ -231,7 +235,7 @@ final class RandomEdits {
     if (isValid(whole)) {
       log.add("type ‘" + added + "’ below line " + Math.min(below, text.size() - 1));
       typed.addAll(added.startsWith("#") ? List.of(added) : words);
-      user.editor.type(whole);
+      user.editor.text().type(whole);
     }
   }
 

@@ -33,13 +33,13 @@ class StoryEditorTest {
     user.next();
     user.edit("n1+1", "n1+2\nn1+3");
 
-    user.act(editor::apply);
+    user.act(editor.revisions()::apply);
 
     assertThat(user.lab.value("n1")).isEqualTo(5);
-    assertThat(editor.lineProperty().get()).isEqualTo(5);
+    assertThat(editor.text().lineProperty().get()).isEqualTo(5);
     user.next();
     assertThat(user.lab.value("n2")).isEqualTo(1);
-    assertThat(editor.lineProperty().get()).isEqualTo(7);
+    assertThat(editor.text().lineProperty().get()).isEqualTo(7);
   }
 
   @Test
@@ -51,8 +51,8 @@ class StoryEditorTest {
     user.act(user.model.links()::healAll);
     user.act(editor::open);
 
-    editor.type(lecture);
-    user.act(editor::apply);
+    editor.text().type(lecture);
+    user.act(editor.revisions()::apply);
 
     assertThat(user.model.timeline().script().outline().press().map(Press::shownText))
         .contains("Counting likes");
@@ -65,9 +65,9 @@ class StoryEditorTest {
     var cluster = user.model.cluster();
     user.edit("n2+1", wrong);
 
-    user.act(editor::apply);
+    user.act(editor.revisions()::apply);
 
-    assertThat(editor.mistakeProperty().get()).extracting("line").isEqualTo(6);
+    assertThat(editor.text().mistakeProperty().get()).extracting("line").isEqualTo(6);
     assertThat(user.text()).contains(wrong);
     assertThat(user.model.cluster()).isSameAs(cluster);
   }
@@ -81,7 +81,7 @@ class StoryEditorTest {
     user.increment("n2");
     assertThat(user.text()).endsWith("n1+5\nn3+1\nn2+1\n");
 
-    user.act(editor::apply);
+    user.act(editor.revisions()::apply);
 
     assertThat(user.question()).isEmpty();
     assertThat(user.text()).endsWith("n1+5\nn3+1\nn2+1\n");
@@ -125,9 +125,9 @@ class StoryEditorTest {
     user.act(editor::open);
     var title = new AtomicInteger();
 
-    editor.addScene(title::set);
-    user.act(
-        () -> editor.type(new StringBuilder(user.text()).insert(title.get(), "Three").toString()));
+    editor.additions().addScene(title::set);
+    user.act(() ->
+        editor.text().type(new StringBuilder(user.text()).insert(title.get(), "Three").toString()));
     user.increment("n2");
 
     assertThat(user.text())
@@ -143,7 +143,7 @@ class StoryEditorTest {
     user.next();
     user.edit("n2+1", "n2+2");
 
-    user.act(editor::apply);
+    user.act(editor.revisions()::apply);
 
     assertThat(user.model.timeline().script().outline().scenes())
         .extracting(it -> it.setup().rule())
@@ -157,7 +157,7 @@ class StoryEditorTest {
     user.edit("Why?", "How?");
     user.act(user.model.steps()::back);
 
-    user.act(editor::apply);
+    user.act(editor.revisions()::apply);
 
     assertThat(user.text()).contains("How?");
     user.act(user.model.steps()::back);
@@ -168,7 +168,7 @@ class StoryEditorTest {
   void closingAsksOnlyAboutTextThatIsNotApplied() {
     user.play(STORY);
     user.edit("Why?", "How?");
-    user.act(editor::apply);
+    user.act(editor.revisions()::apply);
     user.act(editor::close);
     assertThat(editor.shownProperty().get()).isFalse();
     user.edit("How?", "Who?");
@@ -186,7 +186,7 @@ class StoryEditorTest {
     user.play(STORY);
     user.edit("Why?", "How?");
     if (isApplied) {
-      user.act(editor::apply);
+      user.act(editor.revisions()::apply);
     }
     var cluster = user.model.cluster();
     assertThat(user.mayQuit()).isFalse();

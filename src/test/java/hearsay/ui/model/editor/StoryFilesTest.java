@@ -114,7 +114,7 @@ class StoryFilesTest {
     user.play("nodes 4; manual off; n1+1");
     user.edit("n1+1", "n1+2");
 
-    user.act(() -> user.editor.addScene(_ -> {}));
+    user.act(() -> user.editor.additions().addScene(_ -> {}));
     user.increment("n2");
     user.save(file());
 
@@ -213,7 +213,7 @@ class StoryFilesTest {
     user.act(() -> user.model.operations().operate("n3", 1_000_000));
     user.act(user.editor::open);
 
-    user.act(user.editor::apply);
+    user.act(user.editor.revisions()::apply);
     assertThat(user.question()).isEqualTo(TEXTS.get("apply.omitted"));
     user.save(file());
 

@@ -39,19 +39,19 @@ class StoryWarningsTest {
   void applyAndSaveListWarningsAndGoAhead(boolean isSaved) {
     var file = directory.resolve("new.story");
     user.act(user.editor::open);
-    user.act(() -> user.editor.type(STORY));
-    assertThat(user.editor.warningsProperty().get()).isEmpty();
+    user.act(() -> user.editor.text().type(STORY));
+    assertThat(user.editor.text().warningsProperty().get()).isEmpty();
 
     if (isSaved) {
       user.save(file);
       assertThat(file).hasContent(STORY);
     } else {
-      user.act(user.editor::apply);
+      user.act(user.editor.revisions()::apply);
     }
 
-    assertThat(user.editor.warningsProperty().get()).contains(warning);
-    assertThat(user.editor.mistakeProperty().get()).isNull();
-    assertThat(user.editor.isEdited()).isFalse();
+    assertThat(user.editor.text().warningsProperty().get()).contains(warning);
+    assertThat(user.editor.text().mistakeProperty().get()).isNull();
+    assertThat(user.editor.text().isEdited()).isFalse();
   }
 
   @Test
@@ -62,7 +62,7 @@ class StoryWarningsTest {
     user.act(notices.getFirst().action());
 
     assertThat(notices).isEmpty();
-    assertThat(user.editor.warningsProperty().get()).contains(warning);
+    assertThat(user.editor.text().warningsProperty().get()).contains(warning);
   }
 
   @Test

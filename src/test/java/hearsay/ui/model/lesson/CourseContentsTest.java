@@ -110,14 +110,14 @@ class CourseContentsTest {
       var question = model.gate().confirmation();
       model.editor().open();
       lab.until(model.editor().shownProperty()::get);
-      model.editor().type("say: Mine");
+      model.editor().text().type("say: Mine");
 
       model.run().present(BundledLecture.REPLICAS, 4);
       lab.until(() -> !question.questionProperty().get().isEmpty());
       question.dismiss();
       lab.until(() -> !model.isBusy());
       assertThat(model.appearance().projectorProperty().get()).isFalse();
-      assertThat(model.editor().textProperty().get()).isEqualTo("say: Mine");
+      assertThat(model.editor().text().textProperty().get()).isEqualTo("say: Mine");
 
       model.run().present(BundledLecture.REPLICAS, 4);
       lab.until(() -> !question.questionProperty().get().isEmpty());

@@ -78,7 +78,7 @@ class HuntSecretTest {
       user.model.storyFiles().save(dialogs);
       user.lab.pulse();
       assertThat(asked).containsExactly("recording");
-      assertThat(user.model.editor().textProperty().get()).isEmpty();
+      assertThat(user.model.editor().text().textProperty().get()).isEmpty();
     }
   }
 

@@ -133,7 +133,7 @@ class RacesTest {
     press(model.races()::startNew);
     var points = model.gossip().curves().getLast().points();
     press(model.editor()::open);
-    var story = model.editor().textProperty().get();
+    var story = model.editor().text().textProperty().get();
     close();
     start();
 

@@ -217,7 +217,7 @@ class RenamesTest {
     assertThat(nodes()).containsExactly("Lima Oslo n3", "Lima Oslo n3");
     assertThat(sides()).containsExactly("East", "West", "East", "West");
     user.act(it -> it.editor().open());
-    assertThat(user.model.editor().textProperty().get())
+    assertThat(user.model.editor().text().textProperty().get())
         .containsOnlyOnce("split")
         .contains("split East: n3 | West: Lima Oslo");
   }
@@ -249,7 +249,7 @@ class RenamesTest {
     assertThat(user.values()).containsExactly(5L);
     assertThat(nodes()).containsExactly("n1 n2 n3");
     user.act(it -> it.editor().open());
-    assertThat(user.model.editor().textProperty().get())
+    assertThat(user.model.editor().text().textProperty().get())
         .isEqualTo(user.model.timeline().script().story().text());
   }
 

@@ -67,7 +67,7 @@ class SetupChangeTest {
 
   private String storyText() {
     teacher.act(it -> it.editor().open());
-    return teacher.model.editor().textProperty().get();
+    return teacher.model.editor().text().textProperty().get();
   }
 
   @Test

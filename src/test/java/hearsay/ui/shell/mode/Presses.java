@@ -289,22 +289,28 @@ record Presses(TestWindow window, Samples samples, Screens screens) {
   private void addEditor(LabViewModel lab, Map<String, Runnable> found) {
     var editor = lab.editor();
     if (editor.shownProperty().get()) {
-      var text = editor.textProperty();
+      var text = editor.text().textProperty();
       found.put(
           "type",
           () ->
-              editor.type(
-                  text.get().stripTrailing() + "\nsay: Line " + text.get().length() + "\n"));
-      found.put("editor apply", editor::apply);
-      found.put("editor scene", () -> editor.addScene(_ -> {}));
-      found.put("editor words", () -> editor.addWords(at -> fillIn(editor, at)));
-      found.put("editor question", () -> editor.addQuestion(at -> fillIn(editor, at)));
+              editor
+                  .text()
+                  .type(text.get().stripTrailing() + "\nsay: Line " + text.get().length() + "\n"));
+      found.put("editor apply", editor.revisions()::apply);
+      found.put("editor scene", () -> editor.additions().addScene(_ -> {}));
+      found.put("editor words", () -> editor.additions().addWords(at -> fillIn(editor, at)));
+      found.put("editor question", () -> editor.additions().addQuestion(at -> fillIn(editor, at)));
       found.put("editor save", () -> lab.storyFiles().save(window));
       found.put("editor close", editor::close);
     }
   }
 
   private static void fillIn(StoryEditor editor, int caret) {
-    editor.type(new StringBuilder(editor.textProperty().get()).insert(caret, "Words").toString());
+    editor
+        .text()
+        .type(
+            new StringBuilder(editor.text().textProperty().get())
+                .insert(caret, "Words")
+                .toString());
   }
 }

@@ -28,7 +28,8 @@ record Screen(Map<String, Object> parts) {
     parts.put("recording", lab.recordings().recordingProperty().get());
     parts.put("comparison", lab.comparison().snapshot().isPresent());
     parts.put(
-        "editor", lab.editor().shownProperty().get() ? lab.editor().textProperty().get() : "");
+        "editor",
+        lab.editor().shownProperty().get() ? lab.editor().text().textProperty().get() : "");
     parts.put("setup", setup(now));
     parts.put("faults", List.of(now.cutLinks().size(), now.down().size()));
     parts.put("steps", steps.labels().subList(0, Math.min(steps.taken(), steps.steps().size())));
