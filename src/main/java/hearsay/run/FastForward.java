@@ -15,8 +15,6 @@ final class FastForward {
   /// How long a skip waits for busy nodes and sockets.
   private static final Duration BUSY_LIMIT = Duration.ofSeconds(1);
 
-  private static final Duration PAUSE_POLL = Duration.ofMillis(1);
-
   /// A timer fires late by at most one skip. On a very slow link, the skips grow with the wait.
   private static final int SKIPS_PER_HOP = 20;
 
@@ -45,21 +43,6 @@ final class FastForward {
     }
     idle(cluster, READING_HOPS);
     return true;
-  }
-
-  /// Skips to the moment at which a cluster pauses by itself, and pauses it if that takes too long.
-  static void untilPaused(Cluster cluster) {
-    var clock = cluster.clock();
-    long skipNanos = Math.max(clock.hopClusterNanos() / SKIPS_PER_HOP, PAUSE_POLL.toNanos());
-    long endNanos = clock.scheduler().nanoTime() + GossipWait.HURRY_LIMIT.toNanos();
-    while (!clock.scheduler().await(clock::isStopped, PAUSE_POLL)
-        && clock.scheduler().nanoTime() < endNanos
-        && !Thread.currentThread().isInterrupted()) {
-      if (cluster.awaitsOnlyDelays()) {
-        clock.advanceTo(clock.nowNanos() + skipNanos);
-      }
-    }
-    cluster.time().pause();
   }
 
   /// Lets anti-entropy open the connections of a new cluster, as it does while a presenter speaks.

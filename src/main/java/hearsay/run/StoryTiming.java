@@ -10,8 +10,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.verdict.Settling;
-import hearsay.story.Arrivals;
 import hearsay.story.Story;
 import java.io.IOException;
 import java.time.Duration;
@@ -22,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /// Gives the steps of a story their timing: concurrent ones with no delivery between them, early
-/// ones after their [Arrivals], and others after the gossip has settled and the logs are written.
-/// Its methods block. Not thread-safe.
+/// ones at their [EarlyStop], and others after the gossip has settled and the logs are written. Its
+/// methods block. Not thread-safe.
 public final class StoryTiming {
   /// How long a message may take to cross its socket.
   private static final Duration SOCKET_LIMIT = Duration.ofSeconds(10);
@@ -143,7 +141,8 @@ public final class StoryTiming {
 
   private void finishGossip(List<Story.Entry> steps, int played) {
     boolean isHeld = Story.isHeldAfter(steps, played);
-    awaitPause(pauseFor(steps, played), () -> true); // the user may have let time run
+    // The user may have let time run.
+    pauseFor(steps, played).forEach(it -> EarlyStop.await(it, Duration.ZERO, () -> true));
     for (var cluster : clusters) {
       if (isHeld && GossipWait.awaitHeld(cluster)) {
         cluster.flushLogs();
@@ -163,10 +162,14 @@ public final class StoryTiming {
             isUrgent.getAsBoolean()
                 || now.isPaused()
                 || (!cluster.isJoining() && GossipWait.isOver(now)),
-        hop.multipliedBy(WATCHED_HOPS));
+        watched(cluster));
     if (!(step instanceof Step.SetManual || step instanceof Step.Pause)) {
       GossipWait.await(cluster, _ -> isUrgent.getAsBoolean(), hop);
     }
+  }
+
+  private static Duration watched(Cluster cluster) {
+    return Duration.ofNanos(WATCHED_HOPS * cluster.clock().pace().hopNanos());
   }
 
   /// How long [#playPress] may wait for messages. This method does not block.
@@ -201,7 +204,8 @@ public final class StoryTiming {
       throws IOException {
     var group = Story.firstGroup(steps.subList(at, to));
     int end = at + group.size();
-    if (group.getFirst().command().equals(new Step.SetManual(true))) {
+    if (group.getFirst().command().equals(new Step.SetManual(true))
+        && !group.getFirst().holdsTime()) {
       // The switch delivers what a pause holds, and would race with the messages that this causes.
       clusters.stream().filter(GossipWait::awaitHeld).forEach(GossipWait::hurry);
     }
@@ -237,7 +241,7 @@ public final class StoryTiming {
       frozen.forEach(cluster -> cluster.clock().unfreeze());
       sides.holdLateLogs(true);
     }
-    awaitPause(pausing, isUrgent);
+    pausing.forEach(it -> EarlyStop.await(it, watched(it), isUrgent));
     return end;
   }
 
@@ -252,24 +256,8 @@ public final class StoryTiming {
         clusters.stream()
             .filter(it -> !it.journal().latest().isManual() && (arrivals != null || !isPaused))
             .toList();
-    for (var cluster : pausing) {
-      var journal = cluster.journal();
-      cluster
-          .time()
-          .pauseWhen(() ->
-              (arrivals != null && Arrivals.sinceLastStep(journal) >= arrivals)
-                  || Settling.awaitsOnlyTimeouts(journal.latest()));
-    }
+    pausing.forEach(it -> EarlyStop.arm(it, arrivals));
     return pausing;
-  }
-
-  private static void awaitPause(List<Cluster> pausing, BooleanSupplier isUrgent) {
-    for (var cluster : pausing) {
-      var clock = cluster.clock();
-      var watched = Duration.ofNanos(WATCHED_HOPS * clock.pace().hopNanos());
-      GossipWait.await(cluster, _ -> clock.isStopped() || isUrgent.getAsBoolean(), watched);
-      FastForward.untilPaused(cluster);
-    }
   }
 
   private void play(Step step, String name) throws IOException {

@@ -48,14 +48,17 @@ public final class ClickTiming {
             : taken.step();
     int arrivals = Arrivals.between(journal, previous == null ? 0 : previous.end(), taken.begin());
     boolean isEarly = isEarly(step, arrivals);
-    boolean isConcurrent = !isPaused && arrivals == 0 && joinsPress(taken, previous, isEarly);
+    boolean isConcurrent =
+        !isPaused
+            && (isImpliedRound(step, isEarly)
+                || (arrivals == 0 && joinsPress(taken, previous, isEarly)));
     if (!isEarly) {
       letRepeatsWait();
     }
     repeats = isEarly && isRepeat(step) ? repeats + 1 : 0;
+    int count = arrivals == 0 && Arrivals.nextNanos(before).isEmpty() ? Arrivals.AT_ONCE : arrivals;
     entries.add(
-        new Story.Entry(
-            step, isConcurrent, taken.name(), isEarly && !isConcurrent ? arrivals : null));
+        new Story.Entry(step, isConcurrent, taken.name(), isEarly && !isConcurrent ? count : null));
     isPaused = step instanceof Step.OnTime ? step instanceof Step.Pause : isPaused;
   }
 
@@ -76,11 +79,11 @@ public final class ClickTiming {
   /// Apart from concurrent updates, only steps that were no clicks share a press.
   private boolean joinsPress(TakenStep taken, @Nullable TakenStep previous, boolean isEarly) {
     return switch (taken.step()) {
-      case Step.Timeout _ ->
-          previous != null && previous.step() instanceof Step.Timeout && isImplied(taken);
+      case Step.Timeout _ -> // one that came by itself is a single event
+          previous != null
+              && previous.step() instanceof Step.Timeout
+              && taken.end() == taken.begin() + 1;
       case Step.Pause _ -> isEarly;
-      case Step.Round _ -> isEarly && before.rounds().isOn();
-      case Step.SetManual(boolean isOn) -> isEarly && before.rounds().isOn() && !isOn;
       case Step step ->
           isEarly
               && previous != null
@@ -91,8 +94,11 @@ public final class ClickTiming {
     };
   }
 
-  private static boolean isImplied(TakenStep taken) {
-    return taken.begin() == taken.end();
+  /// See [hearsay.journal.steps.ExplicitRounds]. Such a step first lets the round before it end.
+  private boolean isImpliedRound(Step step, boolean isEarly) {
+    return isEarly
+        && before.rounds().isOn()
+        && (step instanceof Step.Round || step.equals(new Step.SetManual(false)));
   }
 
   private boolean isRepeat(Step step) {

@@ -76,7 +76,9 @@ public record Story(
 
     /// What stands before the step in a story's text.
     String prefix() {
-      if (arrivals != null) {
+      if (arrivals != null && arrivals == Arrivals.AT_ONCE) {
+        return "at once ";
+      } else if (arrivals != null) {
         return "after " + arrivals + (arrivals == 1 ? " arrival " : " arrivals ");
       }
       return isConcurrent ? StoryParser.CONCURRENT + " " : "";

@@ -57,7 +57,7 @@ final class StoryParser {
 
   /// What stands before a step that comes early.
   private static final Pattern EARLY =
-      Pattern.compile("(?i)after\\h++(\\d{1,6})\\h++arrivals?\\b[\\h,]++(?=\\S)");
+      Pattern.compile("(?i)(?:at\\h++once|after\\h++(\\d{1,6})\\h++arrivals?)\\b[\\h,]++(?=\\S)");
 
   private static final String PUNCTUATION = "[\\s\\h,.\"'`„‚\\p{Pi}\\p{Pf}\\[\\]]";
   private static final Pattern AROUND =
@@ -218,7 +218,8 @@ final class StoryParser {
     if (isConcurrent) {
       command = withoutMargins(command.substring(CONCURRENT.length()));
     } else if (isEarly) {
-      steps.takeNextAfter(Integer.parseInt(early.group(1)));
+      steps.takeNextAfter(
+          early.group(1) == null ? Arrivals.AT_ONCE : Integer.parseInt(early.group(1)));
       command = command.substring(early.end());
     }
     var place = new Story.Place(typed.line(), command, "");

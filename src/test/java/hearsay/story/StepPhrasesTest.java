@@ -29,7 +29,7 @@ class StepPhrasesTest {
           clock n2 30 s fast; clock n2 5 s slow; clock n1 correct; amnesia on; manual off
           consistency majority; consistency eventual; consistency write 2 read linearizable
           gossip tree; gossip push-pull; gossip pull fanout 2; gossip push fanout 3 stop after 2
-          crash discovery; restart discovery; erase n3; pause; play
+          crash discovery; restart discovery; erase n3; pause; play; timeout
           hold n2->n1; receive n2->n1; drop n2->n1; duplicate n2->n1\
           """
               .split("; |\n", -1));

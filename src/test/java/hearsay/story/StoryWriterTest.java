@@ -35,8 +35,8 @@ class StoryWriterTest {
           rule pn; manual off; n1+1; split n1 n2 | n3 n4 n5; n1+1 n3+1 n3+1; heal everything / false
           rule versioned; manual off; isolate n1; n1+1 n2+1 n2+1; heal everything         / false
           rule versioned; nodes 3; manual off; n1+1; together n1 +1, n2 -1                / true
-          rule pn; manual off; n1+1; meanwhile crash n1; n2+1                             / true
-          rule pn; manual off; n1+1; hold n1->n2; m1>n2                                   / true
+          rule pn; manual off; n1+1; after 0 arrivals crash n1; n2+1                             / true
+          rule pn; manual off; n1+1; after 0 arrivals hold n1->n2; m1>n2                                   / true
           rule pn; nodes 2; manual off; lose 5 % everywhere; n1+1                         / true
           """)
   void playedStoryIsCopiedAsItWasWritten(String text, boolean dependsOnTiming) throws Exception {

@@ -10,6 +10,7 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
+import hearsay.engine.protocol.Message;
 import hearsay.journal.event.CartLedger;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.FrameKey;
@@ -312,6 +313,13 @@ public record ClusterSnapshot(
       case VersionedCounter own -> LostUpdates.isAbove(flight.message(), own);
       case WholeState _ -> flight.hasUpdatesFor(receiver);
     };
+  }
+
+  /// Whether a message is a replica's answer to a node with a waiting request.
+  public boolean answersRequest(InFlightMessage flight) {
+    return (flight.message() instanceof Message.WriteAck
+            || flight.message() instanceof Message.ReadReply)
+        && requests().open().values().stream().anyMatch(it -> it.node().equals(flight.link().to()));
   }
 
   private boolean wouldChangeEntries(InFlightMessage flight, NodeSnapshot receiver) {

@@ -75,7 +75,7 @@ public final class ExplicitPauses {
               .node(request.node())
               .filter(NodeSnapshot::isRunning)
               .isPresent()) {
-        all.add(new TakenStep(new Step.Timeout(), entry.position(), entry.position()));
+        all.add(new TakenStep(new Step.Timeout(), entry.position(), entry.position() + 1));
       }
     }
   }

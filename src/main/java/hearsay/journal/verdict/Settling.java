@@ -26,6 +26,8 @@ public final class Settling {
   public static boolean awaitsOnlyTimeouts(ClusterSnapshot cluster) {
     return cluster.requests().waiting().stream()
             .allMatch(it -> cluster.withoutQuorum(it.answers() + 1).contains(it.node()))
+        && cluster.flights().values().stream()
+            .noneMatch(it -> cluster.canArrive(it) && cluster.answersRequest(it))
         && isQuiet(cluster);
   }
 

@@ -9,6 +9,7 @@ import hearsay.ui.model.TypedStory;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.steps.StepList;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
@@ -126,6 +127,29 @@ class StoryOnScreenTest {
 
     String text = lab.onFx(area::getText);
     assertThat(text).contains("\nscene: Split brain\n").endsWith("n1+1\n");
+  }
+
+  @Test
+  void eachClickedStepIsOneStepOfTheEditorsUndo() {
+    var story = "nodes 3\nnote: Keep this.\n";
+    lab.run(() -> TypedStory.open(lab.viewModel(), story));
+    lab.robot().push(KeyCode.SHORTCUT, KeyCode.E);
+    untilTyping();
+    var area = (TextArea) lab.node("#storyText");
+    lab.run(() -> area.deleteText(8, story.length()));
+    lab.run(() -> lab.viewModel().editor().revisions().apply());
+    var texts = new ArrayList<>(List.of(story, "nodes 3\n"));
+    for (var node : List.of("n1", "n2")) {
+      lab.run(() -> lab.viewModel().operations().operate(node, 1));
+      lab.until(() -> area.getText().contains(node + "+1"));
+      texts.add(lab.onFx(area::getText));
+    }
+
+    for (var earlier : texts.reversed().subList(1, texts.size())) {
+      lab.run(area::undo);
+      String text = lab.onFx(area::getText);
+      assertThat(text).isEqualTo(earlier);
+    }
   }
 
   private void untilTyping() {

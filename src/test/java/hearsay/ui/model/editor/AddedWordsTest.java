@@ -282,11 +282,12 @@ class AddedWordsTest {
   }
 
   @Test
-  void anotherSetupChangesTheTextOfTheSceneShown() {
+  void keptSetupChangesTheTextOfTheSceneShown() {
     editAfter("scene: A/n1+1/scene: B/rule versioned; manual off/n1+2/say: Two./", 4);
 
     user.act(() -> user.model.choice().askFor(Rule.PN));
     user.act(() -> user.model.choice().askForLog(true));
+    user.act(user.offer("change.keep").orElseThrow());
 
     assertThat(text())
         .isEqualTo("scene: A/n1+1/scene: B/log on/rule pn; manual off/n1+2/say: Two./");

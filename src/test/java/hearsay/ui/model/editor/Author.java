@@ -11,10 +11,12 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.Prompts;
 import hearsay.ui.model.PulsedLab;
 import hearsay.ui.model.TypedStory;
+import hearsay.ui.model.message.Caption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// Prepares a story in the window's model, and waits for the consequences of each action.
 final class Author implements AutoCloseable {
@@ -94,6 +96,20 @@ final class Author implements AutoCloseable {
   void save(Path file) {
     var answers = Prompts.choosingStory(file, dialogs);
     act(() -> model.storyFiles().save(answers));
+  }
+
+  /// Returns the command of the caption's button whose label has this key.
+  Optional<Runnable> offer(String key) {
+    List<Caption.Run> offers =
+        switch (lab.caption().action()) {
+          case Caption.Several(var all) -> all;
+          case Caption.Run one -> List.of(one);
+          case Caption.Action _ -> List.of();
+        };
+    return offers.stream()
+        .filter(it -> it.label().key().equals(key))
+        .map(Caption.Run::command)
+        .findFirst();
   }
 
   String question() {

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RenamedStoryTest {
   private final Author author = new Author();
@@ -49,5 +51,66 @@ class RenamedStoryTest {
     assertThat(folder.resolve("demo.story"))
         .hasContent("names Lima\nnodes 2\nLima+1\nsay: n1 has counted\n");
     assertThat(author.model.storyFiles().unsaved()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void backUndoesEachRename(boolean hasEditor) {
+    var story = "nodes 2\nn1+1\nsay: One.\n";
+    author.play(story);
+    author.next();
+    author.next();
+    if (hasEditor) {
+      author.act(author.editor::open);
+    }
+    rename("Lima");
+    rename("Oslo");
+
+    author.act(author.model.steps()::back);
+    assertThat(author.lab.now().names().list()).containsExactly("Lima");
+    author.act(author.model.steps()::back);
+
+    assertThat(author.lab.now().names().list()).isEmpty();
+    assertThat(author.model.timeline().script().story().text()).isEqualTo(story);
+    assertThat(author.model.presentation().get().words()).isPresent();
+  }
+
+  @Test
+  void renameDuringAnImprovisationIsSavedWithIt(@TempDir Path folder) {
+    author.play("nodes 2\nn1+1\nsay: One.\n");
+    author.increment("n2");
+
+    rename("Lima");
+    assertThat(author.model.timeline().script().outline().isAside()).isTrue();
+    author.save(folder.resolve("demo.story"));
+
+    assertThat(folder.resolve("demo.story")).content().contains("names Lima\n", "n2+1", "Lima+1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyTheAuthorIsWarnedOfWordsWithTheOldName(boolean isProjected) {
+    author.play(
+        """
+        scene: One
+        names Ana Ben
+        ask: Who has Anna’s banana?
+        right: Ana
+        wrong: Ben
+        Ana+1 # Ana clicks
+        scene: Two
+        names Ana
+        say: Ana is back.
+        """);
+    author.model.appearance().projectorProperty().set(isProjected);
+
+    rename("Eva");
+
+    assertThat(author.model.notices().shown()).hasSize(isProjected ? 0 : 1);
+    author.act(author.editor::open);
+    assertThat(author.editor.text().warningsProperty().get().lines())
+        .singleElement()
+        .asString()
+        .contains("4", "Ana", "Eva");
   }
 }

@@ -9,6 +9,7 @@ import hearsay.journal.event.Step;
 import hearsay.journal.file.RecordingFile;
 import hearsay.journal.text.SideNames;
 import hearsay.story.CommandParser;
+import hearsay.story.Story;
 import hearsay.ui.model.Renames.Target;
 import hearsay.ui.model.setup.ComparisonVariant;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class RenamesTest {
   }
 
   @Test
-  void renameIsNoStepAndKeepsTheRun() {
+  void renameIsNoStepAndLeavesTheOldJournalAlone() {
     user.increment("n2");
     var run = user.model.timeline().run();
 
@@ -84,27 +85,41 @@ class RenamesTest {
 
     assertThat(user.model.renames().targetProperty().get()).isNull();
     assertThat(nodes()).containsExactly("n1 West_1 n3");
-    assertThat(user.model.timeline().run()).isSameAs(run);
+    assertThat(run.journal().latest().names().list()).isEmpty();
     assertThat(user.taken()).hasSize(1);
     assertThat(user.values()).containsExactly(1L, 1L, 1L);
     assertThat(user.copy()).isEqualTo("rule pn; nodes 3; names n1 West_1; manual off; West_1+1");
   }
 
   @Test
+  void renameWorksInALongRunOfThirtyNodesAndBackUndoesIt() {
+    user.act(it -> it.choice().askForNodes(30));
+    for (int click = 0; click <= Story.MAX_STEPS; click++) {
+      user.model.operations().operate("n1", 1);
+      user.lab.pulse();
+    }
+    user.increment("n2");
+
+    renameNode("n1", "Lima");
+
+    assertThat(nodes()).containsExactly("Lima n2 n3");
+    assertThat(user.values()).hasSize(30).containsOnly(Story.MAX_STEPS + 2L);
+    assertThat(user.taken()).hasSize(Story.MAX_STEPS + 2);
+    user.back();
+    assertThat(nodes()).containsExactly("n1 n2 n3");
+    assertThat(user.values()).hasSize(30).containsOnly(Story.MAX_STEPS + 2L);
+  }
+
+  @Test
   void nameHoldsInThePastInAnotherFutureAndAfterStartOver() {
     user.increment("n1");
-    user.increment("n1");
-    user.back();
-    user.increment("n3");
     renameNode("n1", "Lima");
+    user.increment("n3");
 
     user.back();
     user.back();
     assertThat(nodes()).containsExactly("Lima n2 n3");
     user.next();
-    user.next();
-    assertThat(user.copy()).endsWith("Lima+1 Lima+1");
-    user.back();
     user.increment("n2");
     assertThat(user.copy()).endsWith("Lima+1 n2+1");
     user.act(it -> it.run().startOver());
@@ -175,6 +190,7 @@ class RenamesTest {
     take("cut n2-n3; cut n1-n3");
     renameSide("n3", "East");
 
+    user.back();
     user.back();
     user.back();
     user.next();
