@@ -19,7 +19,7 @@ interface MarkedWork {
   record WithoutRule(String name, RuleFault.Kind kind, String reason) implements MarkedWork {
     @Override
     public NamedRule.Checked check(RuleCheck check, DoubleConsumer progress) {
-      var fault = new RuleFault(kind, Detail.literal(Printable.line(reason)), 0, true);
+      var fault = new RuleFault(kind, Detail.literal(Printable.line(reason)), 0);
       return new NamedRule.Checked(
           new CheckOutcome.NotLoaded(fault), Optional.empty(), Optional.empty());
     }

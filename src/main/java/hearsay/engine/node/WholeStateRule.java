@@ -92,7 +92,7 @@ sealed interface WholeStateRule {
     }
 
     private static RuleFault tooLarge(Detail reason) {
-      return new RuleFault(RuleFault.Kind.TOO_LARGE, reason, 0, false);
+      return new RuleFault(RuleFault.Kind.TOO_LARGE, reason, 0);
     }
   }
 }

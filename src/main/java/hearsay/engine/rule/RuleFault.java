@@ -41,19 +41,16 @@ public final class RuleFault extends RuntimeException {
   private final Kind kind;
   private final Detail detail;
   private final int line;
-  private final boolean isLoadFailure;
 
   /// Creates a fault.
   ///
   /// @param detail the whole message, including the file and line
   /// @param line the line in the rule's file, or 0 if it is unknown
-  /// @param isLoadFailure whether the rule failed before any of its functions could be called
-  public RuleFault(Kind kind, Detail detail, int line, boolean isLoadFailure) {
+  public RuleFault(Kind kind, Detail detail, int line) {
     super(null, null, false, false);
     this.kind = kind;
     this.detail = detail;
     this.line = line;
-    this.isLoadFailure = isLoadFailure;
   }
 
   public Kind kind() {
@@ -66,10 +63,6 @@ public final class RuleFault extends RuntimeException {
 
   public OptionalInt line() {
     return line > 0 ? OptionalInt.of(line) : OptionalInt.empty();
-  }
-
-  public boolean isLoadFailure() {
-    return isLoadFailure;
   }
 
   /// Returns the message in English.

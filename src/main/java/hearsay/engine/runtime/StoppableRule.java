@@ -43,7 +43,7 @@ final class StoppableRule implements CustomRule {
     if (stopReason != null) {
       caller = null;
       Thread.interrupted(); // the interrupt was meant only for the rule
-      throw new RuleFault(RuleFault.Kind.STOPPED, stopReason, 0, false);
+      throw new RuleFault(RuleFault.Kind.STOPPED, stopReason, 0);
     }
     caller = thread;
   }

@@ -87,7 +87,7 @@ public final class TestRules {
   }
 
   public static RuleFault fault(RuleFault.Kind kind) {
-    return new RuleFault(kind, Detail.literal("mine.py: " + kind.keyword()), 0, false);
+    return new RuleFault(kind, Detail.literal("mine.py: " + kind.keyword()), 0);
   }
 
   private static BigInteger amount(Update update) {

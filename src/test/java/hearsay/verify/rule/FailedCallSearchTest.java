@@ -15,7 +15,7 @@ class FailedCallSearchTest {
   /// A rule with one state, whose sixth update on a node fails. Only a random story gets that far.
   private static final class FailsLate implements Subject<Integer> {
     private static final RuleFault FAULT =
-        new RuleFault(RuleFault.Kind.EXCEPTION, Detail.literal("sixth"), 0, false);
+        new RuleFault(RuleFault.Kind.EXCEPTION, Detail.literal("sixth"), 0);
 
     private final boolean isFatal;
     private boolean isDead;

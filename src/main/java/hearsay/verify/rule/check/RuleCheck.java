@@ -212,7 +212,7 @@ public record RuleCheck(List<Property> properties, Duration timeLimit, @Nullable
   private static Subject<?> paired(Subject<?> rule, Subject<?> model, String name) {
     if (rule.meaning().isCart() != model.meaning().isCart()) {
       var message = TEXTS.get(model.meaning().isCart() ? "model.cart" : "model.counter", name);
-      throw new RuleFault(RuleFault.Kind.MISSING, Detail.literal(message), 0, true);
+      throw new RuleFault(RuleFault.Kind.MISSING, Detail.literal(message), 0);
     }
     return new ModelledSubject<>(rule, model);
   }

@@ -52,7 +52,7 @@ final class CommandWords {
     }
     if (quote != 0 || words.isEmpty()) {
       var detail = Detail.of("rule.command.form", Printable.shortened(command));
-      throw new RuleFault(RuleFault.Kind.UNREADABLE, detail, 0, true);
+      throw new RuleFault(RuleFault.Kind.UNREADABLE, detail, 0);
     }
     return List.copyOf(words);
   }

@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The wording of a program's failures. Text from the program is shortened and made printable.
 ///
 /// @param name the rule's name, with which each message begins
-/// @param isLoading whether the program has yet to answer the first request
-record Faults(String name, boolean isLoading) {
+record Faults(String name) {
   /// A frame of the rule in the traceback that Python's `faulthandler` prints, innermost first.
   private static final Pattern FRAME =
       Pattern.compile("File \"<rule>\", line (\\d{1,9}) in (\\S+)");
@@ -67,7 +66,7 @@ record Faults(String name, boolean isLoading) {
       problem = new Problem(problem.kind(), Detail.of("rule.at", place, problem.detail()));
     }
     var file = ChosenClass.in(reply).map(it -> it.qualify(name)).orElse(name);
-    return new Faults(file, isLoading).at(line(reply, "line"), reply.text("function"), problem);
+    return new Faults(file).at(line(reply, "line"), reply.text("function"), problem);
   }
 
   private static int line(Reply reply, String field) {
@@ -93,7 +92,7 @@ record Faults(String name, boolean isLoading) {
 
   private RuleFault at(int line, @Nullable String function, Problem problem) {
     var detail = Detail.of("rule.at", place(name, line, function), problem.detail());
-    return new RuleFault(problem.kind(), detail, line, isLoading);
+    return new RuleFault(problem.kind(), detail, line);
   }
 
   private static Detail place(String file, int line, @Nullable String function) {

@@ -46,13 +46,12 @@ final class JavaLauncher {
       child.send(settings);
       var started = Launcher.awaitRunner(child);
       if (started.isEmpty()) {
-        throw new Faults(name, true).ended(child.exitCode(), child.errors());
+        throw new Faults(name).ended(child.exitCode(), child.errors());
       }
       return started.get();
     } catch (IOException _) {
       var program = Printable.shortened(builder.command().getFirst());
-      throw new RuleFault(
-          RuleFault.Kind.UNREADABLE, Detail.of("rule.command.start", program), 0, true);
+      throw new RuleFault(RuleFault.Kind.UNREADABLE, Detail.of("rule.command.start", program), 0);
     }
   }
 

@@ -59,7 +59,7 @@ final class Launcher {
               .map(Printable::shortened)
               .collect(Collectors.joining(", "));
       var detail = Detail.of("rule.helper.ambiguous", first.get().getKey(), files);
-      throw new Faults(name, true).of(Kind.MISSING, detail);
+      throw new Faults(name).of(Kind.MISSING, detail);
     }
   }
 
@@ -99,7 +99,7 @@ final class Launcher {
           new ProcessBuilder(words.stream().map(CommandWords::escaped).toList()));
     } catch (IOException _) {
       var program = Printable.shortened(words.getFirst());
-      throw new RuleFault(Kind.UNREADABLE, Detail.of("rule.command.start", program), 0, true);
+      throw new RuleFault(Kind.UNREADABLE, Detail.of("rule.command.start", program), 0);
     }
   }
 
@@ -108,7 +108,7 @@ final class Launcher {
       return Sources.code(file, RuleSource.isJava(file));
     } catch (IOException e) {
       var detail = Detail.of("rule.unreadable", name, AtomicFile.reason(e));
-      throw new RuleFault(Kind.UNREADABLE, detail, 0, true);
+      throw new RuleFault(Kind.UNREADABLE, detail, 0);
     }
   }
 }

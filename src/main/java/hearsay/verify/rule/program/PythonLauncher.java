@@ -41,7 +41,7 @@ final class PythonLauncher {
     if (!complaints.isEmpty()) {
       detail = Detail.of("rule.python.said", detail, complaints.getFirst());
     }
-    throw new RuleFault(Kind.NO_PYTHON, detail, 0, true);
+    throw new RuleFault(Kind.NO_PYTHON, detail, 0);
   }
 
   /// Starts the runner on the first candidate that can run it. That rules out old versions, and the

@@ -66,7 +66,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   private volatile @Nullable String lookAlikeClass;
   private volatile @Nullable String sharedClass;
   private volatile @Nullable RuleFault death;
-  private volatile @Nullable Call<ProgramState> fatalCall;
+  private volatile boolean hasDiedInCall;
 
   private RuleProgram(
       RuleSource source,
@@ -80,13 +80,13 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
     interpreter = started.interpreter();
     this.silenceLimit = silenceLimit;
     this.meaning = meaning;
-    faults = new Faults(source.name(), false);
+    faults = new Faults(source.name());
     states = new StateTable(meaning.isCart(), faults);
   }
 
   /// Starts the program and waits until it has loaded the rule.
   ///
-  /// @throws RuleFault a load failure
+  /// @throws RuleFault if the rule cannot be loaded
   public static RuleProgram start(RuleSource source) {
     return start(source, CALL_LIMIT);
   }
@@ -106,7 +106,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   }
 
   private static RuleProgram start(RuleSource source, Duration callLimit, byte[] hello) {
-    var faults = new Faults(source.name(), true);
+    var faults = new Faults(source.name());
     var silenceLimit = callLimit.multipliedBy(SILENCE_FACTOR);
     ChildProcess child = null;
     RuleProgram program = null;
@@ -174,14 +174,9 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
     return child.processorTime();
   }
 
-  /// Returns the call during which the program died.
-  public Optional<Call<ProgramState>> fatalCall() {
-    return Optional.ofNullable(fatalCall);
-  }
-
   @Override
   public boolean isAnswering() {
-    return fatalCall == null;
+    return !hasDiedInCall;
   }
 
   /// Returns the first call's result ever after, even if [#handleStates] has emptied the caches.
@@ -385,7 +380,7 @@ public final class RuleProgram implements Subject<ProgramState>, AutoCloseable {
   }
 
   private void die(Call<ProgramState> call, RuleFault fault) {
-    fatalCall = call;
+    hasDiedInCall = true;
     results.remove(call);
     death = fault;
     unanswered.clear();

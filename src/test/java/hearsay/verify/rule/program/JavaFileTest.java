@@ -40,7 +40,6 @@ class JavaFileTest {
     var fault = faultOf(() -> Programs.start(file));
 
     assertThat(fault.kind()).isEqualTo(Kind.SYNTAX);
-    assertThat(fault.isLoadFailure()).isTrue();
     assertThat(fault.line()).hasValue(5);
     assertThat(fault.getMessage()).startsWith("Rule.java").contains("maximum(int,int)");
   }

@@ -275,7 +275,6 @@ class PythonStatesTest {
     assertThat(problem(fault).hasKey(key)).as(fault.getMessage()).isTrue();
     assertThat(fault.kind()).isEqualTo(kind);
     assertThat(fault.line()).hasValue(line);
-    assertThat(fault.isLoadFailure()).isFalse();
     assertThat(program.isAlive()).isTrue();
   }
 

@@ -67,7 +67,6 @@ class RuleFileTest {
     var fault = faultOf(() -> Programs.start(file));
 
     assertThat(fault.kind()).isEqualTo(kind);
-    assertThat(fault.isLoadFailure()).isTrue();
     assertThat(fault.line().orElse(0)).isEqualTo(line);
     assertThat(fault.getMessage()).startsWith("rule.py").contains(cause);
   }

@@ -53,7 +53,7 @@ class RuleProcessTest {
       var fault = faultOf(() -> applied(program, 2));
       assertThat(fault.kind()).isEqualTo(Kind.TIMEOUT);
       assertThat(fault.line()).hasValue(2);
-      assertThat(program.fatalCall()).contains(calls.get(1));
+      assertThat(program.isAnswering()).isFalse();
       assertThat(program.isAlive()).isFalse();
       assertThat(faultOf(() -> applied(program, 4))).isSameAs(fault);
     }
@@ -68,7 +68,6 @@ class RuleProcessTest {
         faultOf(() -> RuleProgram.start(RuleSource.ofFile(file, null), Duration.ofMillis(600)));
 
     assertThat(fault.kind()).isEqualTo(Kind.TIMEOUT);
-    assertThat(fault.isLoadFailure()).isTrue();
   }
 
   @Test

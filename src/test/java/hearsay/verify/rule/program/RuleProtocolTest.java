@@ -104,7 +104,6 @@ class RuleProtocolTest {
     var fault = faultOf(() -> RuleProgram.start(source, Duration.ofMillis(50)));
 
     assertThat(fault.kind()).isEqualTo(Kind.TIMEOUT);
-    assertThat(fault.isLoadFailure()).isTrue();
   }
 
   @Test
@@ -146,7 +145,8 @@ class RuleProtocolTest {
 
     assertThat(absent.name()).isEqualTo("absent");
     assertThat(faultOf(() -> RuleProgram.start(absent)).kind()).isEqualTo(Kind.UNREADABLE);
-    assertThat(faultOf(() -> RuleSource.ofCommand(" ", null)).isLoadFailure()).isTrue();
-    assertThat(faultOf(() -> RuleSource.ofCommand("java 'x", null)).isLoadFailure()).isTrue();
+    assertThat(faultOf(() -> RuleSource.ofCommand(" ", null)).kind()).isEqualTo(Kind.UNREADABLE);
+    assertThat(faultOf(() -> RuleSource.ofCommand("java 'x", null)).kind())
+        .isEqualTo(Kind.UNREADABLE);
   }
 }
