@@ -5,6 +5,7 @@ import static hearsay.bench.WindowProbe.rest;
 
 import hearsay.cluster.Cluster;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
 import hearsay.ui.model.LabViewModel;
@@ -50,7 +51,7 @@ final class WindowRushProbe implements Probe {
 
   private static void clickAll(LabViewModel lab, long wanted) throws InterruptedException {
     Platform.runLater(() -> {
-      lab.operations().armAll(1);
+      lab.operations().armAll(Operation.of(1));
       lab.operations().fireArmed();
     });
     var began = System.nanoTime();

@@ -572,17 +572,6 @@ public final class Cluster implements Engine {
     admission.stopServer();
   }
 
-  /// Restarts a stopped discovery server on its previous port with an empty list. It returns once
-  /// the running nodes have registered again, and the newcomers among them have their links.
-  ///
-  /// @throws IOException if the port is in use
-  /// @throws IllegalArgumentException if the rule allows no server, or the server is external
-  /// @throws IllegalStateException if the cluster is closed
-  public void startDiscovery() throws IOException {
-    admission.startServer(() -> {});
-    finishJoining();
-  }
-
   /// Deregisters the nodes and stops the embedded discovery server. A replacement cluster can then
   /// use the server's port and will not discover the old nodes. A large cluster also freezes its
   /// clock and closes all connections; see [OpenFiles#mustCloseFirst].

@@ -106,11 +106,11 @@ class ClusterDiscoveryTest {
     cluster.stopDiscovery();
     assertThat(events(cluster, JournalEvent.DiscoveryStopped.class)).hasSize(1);
 
-    cluster.startDiscovery();
+    startDiscovery();
 
     awaitRegistered(3);
     assertThat(url().getPort()).isEqualTo(port);
-    cluster.startDiscovery();
+    startDiscovery();
     assertThat(events(cluster, JournalEvent.DiscoveryStarted.class)).hasSize(2);
   }
 
@@ -180,7 +180,7 @@ class ClusterDiscoveryTest {
     cluster = Clusters.resume(moment, settings);
 
     eventually().until(() -> events(cluster, JournalEvent.DiscoveryStopped.class).count() == 1);
-    cluster.startDiscovery();
+    startDiscovery();
     awaitRegistered(2);
   }
 
@@ -192,7 +192,7 @@ class ClusterDiscoveryTest {
 
     try (var taken = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
       assertThatIOException()
-          .isThrownBy(cluster::startDiscovery)
+          .isThrownBy(this::startDiscovery)
           .withMessageContaining(String.valueOf(taken.getLocalPort()));
     }
     assertThat(discovery().isRunning()).isFalse();
@@ -312,5 +312,10 @@ class ClusterDiscoveryTest {
                   assertThat(contact.detail()).matches(it -> it.hasKey("discovery.failed"));
                 }));
     assertThat(discovery().registeredNodes()).isEmpty();
+  }
+
+  private void startDiscovery() throws IOException {
+    cluster.admission().startServer(() -> {});
+    cluster.finishJoining();
   }
 }

@@ -13,8 +13,6 @@ public enum Capability {
   FAULTS,
   /// Support for adjusting gossip settings and for starting anti-entropy rounds manually.
   GOSSIP,
-  /// Support for finding peers through a discovery server.
-  DISCOVERY,
   /// Support for reads and for writes that wait for several replicas.
   QUORUMS
 }

@@ -1,6 +1,5 @@
 package hearsay.ui.inspector;
 
-import hearsay.engine.protocol.Message;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -17,8 +16,7 @@ record NodeHistory(String node, @Nullable LatestChange change, @Nullable Receive
   private static final int CHUNK_ENTRIES = 1_000;
 
   /// A received message and the `Selection` that shows the message in the inspector.
-  record Received(
-      JournalEvent.FrameDelivered delivery, Message message, Selection.Frame selection) {}
+  record Received(JournalEvent.FrameDelivered delivery, Selection.Frame selection) {}
 
   /// Finds the node's last state change and received message before journal position `end`.
   static NodeHistory of(Journal journal, String node, long end) {
@@ -72,7 +70,6 @@ record NodeHistory(String node, @Nullable LatestChange change, @Nullable Receive
         .map(flight ->
             new Received(
                 delivery,
-                flight.message(),
                 new Selection.Frame(delivery.frame(), delivery.link(), flight.position())))
         .orElse(null);
   }

@@ -11,7 +11,6 @@ import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.race.RaceResult;
 import hearsay.ui.shell.menu.ClusterMenus;
 import hearsay.ui.shell.menu.EngineBanner;
-import hearsay.ui.shell.menu.FileMenu;
 import hearsay.ui.shell.pane.StagePane;
 import hearsay.ui.shell.status.ChoiceBar;
 import hearsay.ui.shell.status.WatchControls;
@@ -44,7 +43,6 @@ final class ComparisonFrame extends Region {
 
   private final ComparisonViewModel comparison;
   private final ClusterMenus menus;
-  private final FileMenu files;
 
   private final LabViewModel first;
 
@@ -64,11 +62,9 @@ final class ComparisonFrame extends Region {
   /// Created when a student first watches a topic's scenes.
   private @Nullable WatchControls controls;
 
-  ComparisonFrame(
-      BorderPane view, Region strip, LabViewModel viewModel, FileMenu files, ClusterMenus menus) {
+  ComparisonFrame(BorderPane view, Region strip, LabViewModel viewModel, ClusterMenus menus) {
     this.comparison = viewModel.comparison();
     this.menus = menus;
-    this.files = files;
     this.strip = strip;
     first = viewModel;
     mainVerdict = (Region) view.getBottom();
@@ -235,8 +231,7 @@ final class ComparisonFrame extends Region {
     side.getStyleClass().add("middle");
     side.setMinSize(0, 0);
     side.setTop(new EngineBanner(model.engine(), menus));
-    otherVerdict =
-        (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model, files));
+    otherVerdict = (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model));
     var end = FormControls.button(() -> "×", "endComparison", first.choice()::askToEndComparison);
     Tooltips.install(end, () -> TEXTS.get("beside.end"));
     LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));

@@ -109,7 +109,7 @@ public final class LabController {
     var strip = strip(banner, pausedSign(isPaused));
     var framed =
         new StackPane(
-            new ComparisonFrame(middle, strip, viewModel, files, menus),
+            new ComparisonFrame(middle, strip, viewModel, menus),
             frame("sign-frame", isPaused),
             frame("past-frame", isLive.or(viewModel.presentation().pressShown()).not()),
             dropped);

@@ -247,7 +247,7 @@ public final class LabWindow {
   }
 
   private Parent load(Region pictures, ClusterMenus menus) {
-    var controllers = new HashMap<>(statusControllers(viewModel, files));
+    var controllers = new HashMap<>(statusControllers(viewModel));
     controllers.putAll(
         Map.<Class<?>, Supplier<Object>>of(
             LabController.class, () -> new LabController(viewModel, pictures, panels, files, menus),
@@ -275,7 +275,7 @@ public final class LabWindow {
   }
 
   /// Returns the controller factories for `verdict.fxml`, which is loaded once per cluster.
-  static Map<Class<?>, Supplier<Object>> statusControllers(LabViewModel viewModel, FileMenu files) {
+  static Map<Class<?>, Supplier<Object>> statusControllers(LabViewModel viewModel) {
     return Map.of(
         VerdictController.class,
         () -> new VerdictController(viewModel),

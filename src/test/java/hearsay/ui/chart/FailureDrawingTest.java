@@ -16,7 +16,7 @@ class FailureDrawingTest {
   }
 
   private static Reach reach(int heard) {
-    return new Reach(1_000, heard, 17, heard - 1, heard, 0, 2_500_000_000L);
+    return new Reach(1_000, heard, 17, heard - 1, 0, 2_500_000_000L);
   }
 
   @Test

@@ -6,6 +6,7 @@ import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.Journal;
 import hearsay.journal.event.GossipSettings;
@@ -31,7 +32,7 @@ class ResumedRunTest {
       var model = lab.model();
       lab.pulse();
       model.selection().selectedNodeProperty().set("n2");
-      model.operations().armAll(1);
+      model.operations().armAll(Operation.of(1));
 
       resume(lab, 300);
 

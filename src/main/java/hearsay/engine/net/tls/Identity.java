@@ -35,7 +35,7 @@ public final class Identity {
   private String lastError = "";
   private long checkedAtNanos;
 
-  private Identity(TlsFiles files, LongSupplier nanoClock) throws IOException {
+  Identity(TlsFiles files, LongSupplier nanoClock) throws IOException {
     var content = Content.read(files);
     this.files = files;
     this.nanoClock = nanoClock;
@@ -66,10 +66,6 @@ public final class Identity {
   /// Loads an identity. Fails with a user-facing message if the files are unreadable or mismatched.
   public static Identity open(TlsFiles files) throws IOException {
     return new Identity(files, System::nanoTime);
-  }
-
-  static Identity open(TlsFiles files, LongSupplier nanoClock) throws IOException {
-    return new Identity(files, nanoClock);
   }
 
   /// Revokes every certificate whose serial number the predicate rejects. The revocation also

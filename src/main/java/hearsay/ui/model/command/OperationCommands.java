@@ -137,10 +137,6 @@ public final class OperationCommands {
     });
   }
 
-  public void armAll(int amount) {
-    armAll(Operation.of(amount));
-  }
-
   /// Whether the rule allows an update. If not, a caption shows the reason.
   private boolean isAllowed(Operation update) {
     var refusal = ClusterSettings.updateRefusal(gate.latest().rule(), update);

@@ -6,11 +6,9 @@ package hearsay.verify.simulation.scale;
 /// @param reached the number of nodes that received the rumour
 /// @param lastHop the largest number of hops that the rumour took to first reach a node
 /// @param deltas the number of messages that carried the rumour
-/// @param frames the number of messages of any kind sent while the rumour spread
-/// @param bytes the total size of the messages counted in `frames`
+/// @param bytes the total size of the messages of any kind sent while the rumour spread
 /// @param nanos the virtual time since the rumour started
-public record Reach(
-    int nodes, int reached, int lastHop, long deltas, long frames, long bytes, long nanos) {
+public record Reach(int nodes, int reached, int lastHop, long deltas, long bytes, long nanos) {
   public double reliability() {
     return (double) reached / nodes;
   }

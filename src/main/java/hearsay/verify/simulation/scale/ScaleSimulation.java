@@ -101,7 +101,6 @@ final class ScaleSimulation {
         tracker.count(),
         tracker.lastHop(),
         sum(traffic -> traffic.deltas),
-        sum(traffic -> traffic.frames),
         sum(traffic -> traffic.bytes),
         nowNanos - broadcastNanos);
   }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /// Counts of the messages and bytes that a shard has sent.
 final class Traffic {
   long deltas;
-  long frames;
   long bytes;
 
   private @Nullable Message lastMessage;
@@ -17,7 +16,6 @@ final class Traffic {
 
   void add(Frame frame) {
     deltas += frame.message().kind() == MessageKind.DELTA ? 1 : 0;
-    frames++;
     // Reuse the size: most messages repeat the previous one, and addresses have similar lengths.
     if (!frame.message().equals(lastMessage)) {
       lastMessage = frame.message();

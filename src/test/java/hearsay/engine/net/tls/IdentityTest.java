@@ -41,7 +41,7 @@ class IdentityTest {
   @Test
   void itFollowsItsFilesAtMostOnceASecond() throws IOException {
     var files = authority.files("a");
-    var identity = Identity.open(files, nanos::get);
+    var identity = new Identity(files, nanos::get);
     var before = identity.context();
 
     TestAuthority.replace(files, authority.files("b"));
@@ -56,7 +56,7 @@ class IdentityTest {
   void filesThatDontFitTogetherYetAreNotTaken() throws IOException {
     var files = authority.files("a");
     var fresh = authority.files("b");
-    var identity = Identity.open(files, nanos::get);
+    var identity = new Identity(files, nanos::get);
 
     Files.copy(fresh.certificate(), files.certificate(), StandardCopyOption.REPLACE_EXISTING);
     aSecondPasses();
@@ -70,7 +70,7 @@ class IdentityTest {
   @Test
   void filesThatVanishChangeNothing() throws IOException {
     var files = authority.files("a");
-    var identity = Identity.open(files, nanos::get);
+    var identity = new Identity(files, nanos::get);
     var before = identity.context();
 
     Files.delete(files.key());
