@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -36,7 +37,7 @@ final class EnvironmentFold {
   }
 
   void amnesiaChanged(boolean isOn) {
-    update(isOn, environment.discovery(), environment.departed());
+    change(it -> it.isAmnesiac = isOn);
   }
 
   /// An earlier name stays unless the event uses it again, or renames one of its nodes.
@@ -50,38 +51,17 @@ final class EnvironmentFold {
       var name = earlier.getOrDefault(node, "");
       names.putIfAbsent(node, replaced.contains(name) ? "" : name);
     }
-    environment =
-        new Environment(
-            environment.isLogged(),
-            environment.isAmnesiac(),
-            environment.discovery(),
-            environment.initialBug(),
-            environment.customGossip(),
-            environment.departed(),
-            environment.ruleName(),
-            environment.ruleFaults(),
-            environment.manualSince(),
-            environment.names(),
-            Collections.unmodifiableMap(names));
+    change(it -> it.sideNames = Collections.unmodifiableMap(names));
   }
 
   /// The new cluster reports its own discovery server, which it stops if the old one was stopped.
   void continued(GossipSettings gossip) {
     var discovery = environment.discovery();
     boolean isKept = discovery != null && (!discovery.isRunning() || discovery.newcomers() != null);
-    environment =
-        new Environment(
-            environment.isLogged(),
-            environment.isAmnesiac(),
-            isKept ? discovery : null,
-            environment.initialBug(),
-            gossip.equals(GossipSettings.DEFAULT) ? null : gossip,
-            environment.departed(),
-            environment.ruleName(),
-            environment.ruleFaults(),
-            environment.manualSince(),
-            environment.names(),
-            environment.sideNames());
+    change(it -> {
+      it.discovery = isKept ? discovery : null;
+      it.customGossip = gossip.equals(GossipSettings.DEFAULT) ? null : gossip;
+    });
   }
 
   void discoveryStarted(JournalEvent.DiscoveryStarted event) {
@@ -196,10 +176,10 @@ final class EnvironmentFold {
     dropFaults(node);
     if (NodeNames.isAddress(node) && !title.equals(node)) {
       var known = environment.departed();
-      var kept = known == null ? TreePVector.<Environment.Departed>empty() : known;
-      kept = kept.plus(new Environment.Departed(node, title, position));
-      kept = kept.size() > MAX_DEPARTED ? kept.minus(0) : kept;
-      update(environment.isAmnesiac(), environment.discovery(), kept);
+      var all =
+          (known == null ? TreePVector.<Environment.Departed>empty() : known)
+              .plus(new Environment.Departed(node, title, position));
+      change(it -> it.departed = all.size() > MAX_DEPARTED ? all.minus(0) : all);
     }
     var discovery = environment.discovery();
     if (discovery != null) {
@@ -212,26 +192,7 @@ final class EnvironmentFold {
   }
 
   private void changed(DiscoverySnapshot discovery) {
-    update(environment.isAmnesiac(), discovery, environment.departed());
-  }
-
-  private void update(
-      boolean isAmnesiac,
-      @Nullable DiscoverySnapshot discovery,
-      @Nullable PVector<Environment.Departed> departed) {
-    environment =
-        new Environment(
-            environment.isLogged(),
-            isAmnesiac,
-            discovery,
-            environment.initialBug(),
-            environment.customGossip(),
-            departed,
-            environment.ruleName(),
-            environment.ruleFaults(),
-            environment.manualSince(),
-            environment.names(),
-            environment.sideNames());
+    change(it -> it.discovery = discovery);
   }
 
   private RuleFaults faults() {
@@ -239,26 +200,39 @@ final class EnvironmentFold {
   }
 
   void setManualSince(@Nullable Long position) {
-    update(environment.ruleFaults(), position);
+    change(it -> it.manualSince = position);
   }
 
   private void update(RuleFaults faults) {
-    update(faults, environment.manualSince());
+    change(it -> it.ruleFaults = faults);
   }
 
-  private void update(@Nullable RuleFaults faults, @Nullable Long manualSince) {
+  private void change(Consumer<Draft> change) {
+    var it = new Draft();
+    change.accept(it);
     environment =
         new Environment(
             environment.isLogged(),
-            environment.isAmnesiac(),
-            environment.discovery(),
+            it.isAmnesiac,
+            it.discovery,
             environment.initialBug(),
-            environment.customGossip(),
-            environment.departed(),
+            it.customGossip,
+            it.departed,
             environment.ruleName(),
-            faults,
-            manualSince,
+            it.ruleFaults,
+            it.manualSince,
             environment.names(),
-            environment.sideNames());
+            it.sideNames);
+  }
+
+  /// The parts of the environment that events change.
+  private final class Draft {
+    boolean isAmnesiac = environment.isAmnesiac();
+    @Nullable DiscoverySnapshot discovery = environment.discovery();
+    @Nullable GossipSettings customGossip = environment.customGossip();
+    @Nullable PVector<Environment.Departed> departed = environment.departed();
+    @Nullable RuleFaults ruleFaults = environment.ruleFaults();
+    @Nullable Long manualSince = environment.manualSince();
+    @Nullable Map<String, String> sideNames = environment.sideNames();
   }
 }
