@@ -8,7 +8,6 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.story.Story;
 import hearsay.verify.rule.DeliveryReport;
@@ -19,7 +18,6 @@ import java.io.PrintWriter;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +77,7 @@ record Ending(
       }
     }
     var report = end.broadcasts().map(DeliveryReport::new).orElse(null);
-    var nodes =
-        end.nodes().values().stream()
-            .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
-            .map(node -> node(node, report))
-            .toList();
+    var nodes = end.inOrder(_ -> true).stream().map(node -> node(node, report)).toList();
     return new Ending(nodes, List.copyOf(reads.values()), report != null, informed(journal));
   }
 

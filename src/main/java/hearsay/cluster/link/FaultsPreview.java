@@ -178,7 +178,7 @@ public record FaultsPreview(String caption, List<String> lines) {
         ClusterFold.apply(
             now,
             changes.stream()
-                .filter(change -> isPassable(change.before()) != isPassable(change.after()))
+                .filter(change -> change.before().isPassable() != change.after().isPassable())
                 .map(change -> new JournalEvent.LinkFaultsChanged(change.link(), change.after()))
                 .map(event -> new JournalEntry(now.position(), now.atNanos(), 0, event))
                 .toList());
@@ -186,10 +186,6 @@ public record FaultsPreview(String caption, List<String> lines) {
       lines.add(
           after.groups().size() == 1 ? TEXTS.get("groups.one") : TEXTS.get("groups", text(after)));
     }
-  }
-
-  private static boolean isPassable(LinkFaults faults) {
-    return !faults.isSevered() && faults.loss() < 1;
   }
 
   /// Describes the sides of a partition, for example "A: n1, n2 | B: n3 (hears A)".

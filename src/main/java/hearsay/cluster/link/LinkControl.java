@@ -279,7 +279,7 @@ public final class LinkControl implements LinkTable {
 
   /// Returns the topology's links that are neither cut nor dropping every message.
   public Stream<Link> passable() {
-    return links.stream().filter(link -> !faults(link).isSevered() && faults(link).loss() < 1);
+    return links.stream().filter(link -> faults(link).isPassable());
   }
 
   /// Returns the addresses of a node's local and external neighbours.

@@ -64,7 +64,7 @@ public final class LinkEditor {
       return Map.of();
     }
     earlier.addAll(local);
-    var sides = new Sides(local, link -> isPassable(links.faults(link)));
+    var sides = new Sides(local, link -> links.faults(link).isPassable());
     sides.admit(next, isRunning);
     var dormant = links.dormant();
     return each(
@@ -72,10 +72,6 @@ public final class LinkEditor {
             .filter(link -> !earlier.contains(link) && sides.crossing(link).isPresent())
             .toList(),
         link -> dormant.getOrDefault(link, LinkFaults.NONE).withSevered(true));
-  }
-
-  private static boolean isPassable(LinkFaults faults) {
-    return !faults.isSevered() && faults.loss() < 1;
   }
 
   /// Sets the faults of directed links. The sockets of cut links are closed before this method

@@ -28,6 +28,11 @@ public record LinkFaults(
     require(reordering >= 0 && reordering <= 1, "reordering must be a probability from 0 to 1");
   }
 
+  /// Whether the link is not cut and its loss rate is below 100%.
+  public boolean isPassable() {
+    return !isSevered && loss < 1;
+  }
+
   public LinkFaults withSevered(boolean severed) {
     return new LinkFaults(severed, latencyNanos, jitterNanos, loss, duplication, reordering);
   }

@@ -21,4 +21,15 @@ public record TraceNote(
   public static TraceNote of(String text) {
     return new TraceNote(text, null, false, null);
   }
+
+  /// Returns an event's note, or null if it has none.
+  public static @Nullable TraceNote in(JournalEvent event) {
+    if (event instanceof JournalEvent.OperationsApplied applied) {
+      return applied.note();
+    }
+    if (event instanceof JournalEvent.FrameSent sent) {
+      return sent.note();
+    }
+    return event instanceof JournalEvent.FrameDelivered delivered ? delivered.note() : null;
+  }
 }

@@ -29,12 +29,6 @@ import java.util.stream.Stream;
 final class GraphExport {
   private GraphExport() {}
 
-  private static List<NodeSnapshot> nodes(ClusterSnapshot snapshot) {
-    return snapshot.nodes().values().stream()
-        .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
-        .toList();
-  }
-
   private static List<LinkSnapshot> links(ClusterSnapshot snapshot) {
     return snapshot.links().values().stream()
         .sorted(Comparator.comparing(LinkSnapshot::link, NodeNames.LINK_ORDER))
@@ -156,7 +150,7 @@ final class GraphExport {
     var levels = snapshot.consistency();
     return Stream.concat(
             Stream.of(rule(snapshot), levels.isEventual() ? "" : RequestText.of(levels)),
-            nodes(snapshot).stream()
+            snapshot.inOrder(_ -> true).stream()
                 .flatMap(node -> snapshot.requests().latest(node.name()).stream())
                 .map(RequestText::of))
         .filter(part -> !part.isEmpty())
@@ -168,7 +162,7 @@ final class GraphExport {
     out.append("digraph hearsay {\n  layout=circo;\n  node [shape=box, style=rounded];\n");
     var footnotes = new ArrayList<String>();
     var replicas = Replicas.of(snapshot);
-    for (var node : nodes(snapshot)) {
+    for (var node : snapshot.inOrder(_ -> true)) {
       var version = version(node);
       var vector = vector(snapshot, node);
       var detail =
@@ -264,7 +258,7 @@ final class GraphExport {
     if (!caption.isEmpty()) {
       out.append("    <desc>%s</desc>\n".formatted(escaped(caption)));
     }
-    for (var node : nodes(snapshot)) {
+    for (var node : snapshot.inOrder(_ -> true)) {
       out.append("    <node id=\"%s\">".formatted(escaped(node.name())));
       data(out, "label", snapshot.displayName(node.name()));
       data(out, "value", value(node));

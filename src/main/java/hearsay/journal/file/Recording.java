@@ -3,6 +3,7 @@ package hearsay.journal.file;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.RowOrder;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -53,5 +54,12 @@ public record Recording(
 
   public Recording withLayout(Map<String, Position> places) {
     return new Recording(journal, bookmarks, places, rows, savedMillis, warnings);
+  }
+
+  /// Returns a copy that has a bookmark with this text before all others.
+  public Recording withFirstBookmark(String text) {
+    var all = new ArrayList<>(bookmarks);
+    all.addFirst(Bookmark.of(journal.begin(), text));
+    return new Recording(journal, all, layout, rows, savedMillis);
   }
 }

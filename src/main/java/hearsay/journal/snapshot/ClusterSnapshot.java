@@ -276,7 +276,8 @@ public record ClusterSnapshot(
     return inOrder(node -> node.lifecycle() == NodeSnapshot.Lifecycle.FAILED);
   }
 
-  private List<NodeSnapshot> inOrder(Predicate<NodeSnapshot> which) {
+  /// Returns the nodes that pass a test, in [NodeNames#ORDER].
+  public List<NodeSnapshot> inOrder(Predicate<NodeSnapshot> which) {
     return nodes.values().stream()
         .filter(which)
         .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))

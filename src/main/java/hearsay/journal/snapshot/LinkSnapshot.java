@@ -118,7 +118,7 @@ public record LinkSnapshot(
 
   /// Whether the link is not cut and its loss rate is below 100%.
   public boolean isPassable() {
-    return !faults.isSevered() && faults.loss() < 1;
+    return faults.isPassable();
   }
 
   boolean isUntouched() {

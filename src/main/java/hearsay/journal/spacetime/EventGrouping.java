@@ -52,20 +52,10 @@ final class EventGrouping {
     this.isOpening = isOpening;
   }
 
-  static @Nullable TraceNote note(JournalEvent event) {
-    if (event instanceof JournalEvent.OperationsApplied applied) {
-      return applied.note();
-    }
-    if (event instanceof JournalEvent.FrameSent sent) {
-      return sent.note();
-    }
-    return event instanceof JournalEvent.FrameDelivered delivered ? delivered.note() : null;
-  }
-
   Start accept(JournalEntry entry, boolean isManual) {
     var event = entry.event();
     var start = Start.at(entry.position());
-    if (note(event) != null) {
+    if (TraceNote.in(event) != null) {
       start = inTrace(entry);
     } else if (event instanceof JournalEvent.FrameSent sent) {
       start = ofSend(entry, sent, isManual);
@@ -78,7 +68,7 @@ final class EventGrouping {
     }
     isOpening &=
         event instanceof JournalEvent.NodeStarted
-            || (note(event) == null && !FrameFilter.UPDATES.isShown(event));
+            || (TraceNote.in(event) == null && !FrameFilter.UPDATES.isShown(event));
     previous = entry;
     previousStart = start;
     return start;
@@ -157,8 +147,8 @@ final class EventGrouping {
 
   /// The importer turns a line with a clock, a value or several receivers into several entries.
   private boolean continues(JournalEntry earlier, JournalEntry later) {
-    var before = note(earlier.event());
-    var note = note(later.event());
+    var before = TraceNote.in(earlier.event());
+    var note = TraceNote.in(later.event());
     if (before == null
         || note == null
         || earlier.atNanos() != later.atNanos()

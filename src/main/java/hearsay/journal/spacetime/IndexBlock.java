@@ -31,7 +31,7 @@ final class IndexBlock {
   /// Appends an entry with its coordinates on the event-order axis, one for each [FrameFilter].
   void add(JournalEntry entry, long updateSteps, long allSteps, int followUpCount) {
     followUps[size] = followUpCount;
-    notes[size] = EventGrouping.note(entry.event());
+    notes[size] = TraceNote.in(entry.event());
     nanos[size] = entry.atNanos();
     wallMillis[size] = entry.wallMillis();
     updateRank[size] = updateSteps;

@@ -75,7 +75,7 @@ final class EventFields {
 
   static List<Row> of(InspectionContext context, JournalEvent event) {
     var rows = new ArrayList<Row>();
-    var isNoted = note(event) != null;
+    var isNoted = TraceNote.in(event) != null;
     var rule = context.snapshot().rule();
     for (var component : event.getClass().getRecordComponents()) {
       if (!isShown(component, isNoted, rule.type().isCounter())) {
@@ -104,22 +104,6 @@ final class EventFields {
     return isCounter
         ? !CART_FIELDS.contains(storedName(component))
         : !COUNTER_FIELDS.contains(storedName(component));
-  }
-
-  private static @Nullable TraceNote note(JournalEvent event) {
-    return switch (event) {
-      case JournalEvent.OperationsApplied applied -> applied.note();
-      case JournalEvent.FrameSent sent -> sent.note();
-      case JournalEvent.FrameDelivered delivered -> delivered.note();
-      case JournalEvent.ClusterEvent _,
-          JournalEvent.NodeEvent _,
-          JournalEvent.OperationEvent _,
-          JournalEvent.FrameEvent _,
-          JournalEvent.LinkEvent _,
-          JournalEvent.GossipEvent _,
-          JournalEvent.DiscoveryEvent _ ->
-          null;
-    };
   }
 
   static String name(RecordComponent component) {

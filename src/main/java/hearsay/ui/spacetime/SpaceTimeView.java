@@ -251,11 +251,7 @@ public final class SpaceTimeView extends StackPane {
   }
 
   private boolean isShowing() {
-    var scene = getScene();
-    return scene != null
-        && scene.getWindow() != null
-        && scene.getWindow().isShowing()
-        && Visibility.isShowing(this);
+    return Visibility.isInOpenWindow(this) && Visibility.isShowing(this);
   }
 
   private void onHover(DiagramHits.@Nullable Hit hit, MouseEvent event) {

@@ -4,9 +4,7 @@ import hearsay.cluster.Cluster;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.export.picture.FxThread;
 import hearsay.ui.model.LabViewModel;
@@ -18,7 +16,6 @@ import hearsay.ui.model.settings.StageView;
 import hearsay.ui.shell.LabWindow;
 import java.math.BigInteger;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -292,8 +289,7 @@ final class TourDriver {
   }
 
   private static String values(ClusterSnapshot snapshot) {
-    return snapshot.nodes().values().stream()
-        .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
+    return snapshot.inOrder(_ -> true).stream()
         .map(node -> node.state().asCounter().value().toString())
         .collect(Collectors.joining(" "));
   }

@@ -1,9 +1,7 @@
 package hearsay.teach.lesson.grade;
 
-import hearsay.journal.Bookmark;
 import hearsay.journal.file.Recording;
 import hearsay.teach.lesson.Lesson;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,15 +19,7 @@ public record LessonStamp(String hash, long seed) {
 
   /// Adds the stamp to a recording, as a bookmark.
   public Recording addTo(Recording recording) {
-    var bookmarks = new ArrayList<>(recording.bookmarks());
-    var label = "Lesson hash: " + hash + " (" + seed + ")";
-    bookmarks.addFirst(Bookmark.of(recording.journal().begin(), label));
-    return new Recording(
-        recording.journal(),
-        bookmarks,
-        recording.layout(),
-        recording.rows(),
-        recording.savedMillis());
+    return recording.withFirstBookmark("Lesson hash: " + hash + " (" + seed + ")");
   }
 
   /// Returns the stamp that [#addTo] stored in a recording.

@@ -4,7 +4,6 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.file.Recording;
 import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
-import java.util.ArrayList;
 import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
@@ -35,14 +34,7 @@ public final class StudentSeed {
 
   /// Adds the value of `--seed` to a recording. The value is stored as a bookmark.
   public static Recording label(Recording recording, String seed) {
-    var bookmarks = new ArrayList<>(recording.bookmarks());
-    bookmarks.addFirst(Bookmark.of(recording.journal().begin(), LABEL + seed));
-    return new Recording(
-        recording.journal(),
-        bookmarks,
-        recording.layout(),
-        recording.rows(),
-        recording.savedMillis());
+    return recording.withFirstBookmark(LABEL + seed);
   }
 
   /// Returns the seed that [#label] stored in the recording, or an empty string.

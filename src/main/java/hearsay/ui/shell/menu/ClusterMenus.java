@@ -25,7 +25,6 @@ import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
 import hearsay.ui.shell.help.CommandPalette;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +61,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
             Action.of("nodes.other", this::askForNodeCount).enabledIf(allows(Control.NODES)),
             perNode("node.crash", NodeSnapshot::isRunning, lab.nodes()::crash)
                 .enabledIf(allows(Control.CRASH)),
-            perNode("node.restart", ClusterMenus::isDown, lab.nodes()::restart)
+            perNode("node.restart", NodeSnapshot::isDown, lab.nodes()::restart)
                 .enabledIf(allows(Control.CRASH)),
             updates.concurrent(),
             SEPARATOR,
@@ -246,11 +245,6 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
     return lab.presentation().hides(Concealed.SETUP);
   }
 
-  private static boolean isDown(NodeSnapshot node) {
-    return node.lifecycle() == NodeSnapshot.Lifecycle.CRASHED
-        || node.lifecycle() == NodeSnapshot.Lifecycle.FAILED;
-  }
-
   /// Creates a submenu with one action for each node that passes the filter.
   ActionGroup perNode(String key, Predicate<NodeSnapshot> filter, Consumer<String> handler) {
     return ActionGroup.dynamic(key, () -> nodeActions(filter, handler).toList())
@@ -269,9 +263,7 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   }
 
   private Stream<NodeSnapshot> sortedNodes(Predicate<NodeSnapshot> filter) {
-    return lab.snapshotProperty().get().nodes().values().stream()
-        .filter(filter)
-        .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER));
+    return lab.snapshotProperty().get().inOrder(filter).stream();
   }
 
   private List<Action> nodeCounts() {

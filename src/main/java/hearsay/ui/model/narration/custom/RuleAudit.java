@@ -10,7 +10,6 @@ import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.ExpectedCart;
-import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.model.narration.cart.CartClaim;
 import hearsay.ui.model.narration.cart.CartWhy;
@@ -19,7 +18,6 @@ import hearsay.ui.model.narration.claim.RuleValue;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.narration.custom.CustomClaim.Defect;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -49,7 +47,6 @@ final class RuleAudit {
     this.now = now;
     readings =
         now.running().stream()
-            .sorted(Comparator.comparing(NodeSnapshot::name, NodeNames.ORDER))
             .map(node ->
                 new Reading(
                     node.name(),
