@@ -112,7 +112,7 @@ final class Advice {
       if (keyword.hasSentences()
           && index < lines.size()
           && !words.containsKey(index)
-          && !lines.get(index).matches("pause|play") // the editor writes these below any words
+          && !lines.get(index).matches("pause|play|timeout") // the editor writes these below any words
           && LineSlips.mayEndSentence(lines.get(index), sentence.text(), needsFullStop)) {
         warn(index + 1, "advice.sentence", Printable.shortened(lines.get(index).strip()));
       }

@@ -1,5 +1,6 @@
 package hearsay.ui.shell.status;
 
+import hearsay.journal.verdict.Settling;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.GossipText;
@@ -115,6 +116,7 @@ public final class VerdictController {
             viewModel.captions().currentProperty(),
             viewModel.verdict().lineTopicProperty(),
             viewModel.snapshotProperty().map(ClusterSnapshot::names),
+            viewModel.snapshotProperty().map(Settling::isHopeless),
             viewModel.verdict().restartProperty(),
             viewModel.verdict().remedyProperty(),
             viewModel.verdict().needsDiscoveryProperty(),
@@ -319,6 +321,9 @@ public final class VerdictController {
   private String hintText() {
     if (viewModel.study().scenes().watchingProperty().get().isPresent()) {
       return ""; // the buttons beside the bar say what comes next
+    }
+    if (viewModel.timeline().script().outline().timesOutAtNext() && !viewModel.lessons().isPlaying()) {
+      return TEXTS.get("hint.timeout");
     }
     if (viewModel.presentation().get().next() == Presentation.Next.RETURNS
         && !isLecturing()
