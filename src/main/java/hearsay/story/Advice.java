@@ -195,7 +195,7 @@ final class Advice {
   private void checkSides(Step.Split split, Set<Link> links, int line) {
     for (int side = 0; side < split.groups().size(); side++) {
       if (!split.name(side).isEmpty() && !isConnected(split.groups().get(side), links)) {
-        warn(line, "advice.side", split.name(side));
+        warn(line, "advice.side", ProcessNames.spaced(split.name(side)));
       }
     }
   }

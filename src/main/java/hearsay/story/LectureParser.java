@@ -100,9 +100,14 @@ final class LectureParser {
         Optional.ofNullable(words.lowerEntry(index))
             .filter(it -> lines.subList(it.getKey() + 1, index).stream().allMatch(String::isBlank))
             .map(it -> it.getValue().text());
-    return LineSlips.find(lines.get(index), above.orElse(null), commands.names(), earlierNames)
-        .map(it -> it.orAtLine(wrong.line()))
-        .orElse(wrong);
+    var line = lines.get(index);
+    var error =
+        LineSlips.find(line, above.orElse(null), commands.names(), earlierNames)
+            .map(it -> it.orAtLine(wrong.line()))
+            .orElse(wrong);
+    return LineSlips.splitName(line, commands.names())
+        .map(it -> error.withHint("names.split", it, it.replace(' ', '_')))
+        .orElse(error);
   }
 
   private int number(int index) {

@@ -5,6 +5,7 @@ import hearsay.base.text.ProcessNames;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,7 @@ final class LineSlips {
 
   /// The name of a side, whose colon is no slip.
   private static final Pattern SIDE_NAME =
-      Pattern.compile("(?iU)(?<=\\bsplit\\h|\\|)\\h*+\\w++\\h*+:");
+      Pattern.compile("(?iU)(?<=\\bsplit\\h|\\|)\\h*+\\w++(?:\\h++\\w++)?\\h*+:");
 
   /// A ruler or a code fence, which means nothing.
   private static final Pattern DECORATION =
@@ -54,6 +55,12 @@ final class LineSlips {
 
   private static final Pattern WORD = Pattern.compile("(?<![=\\w])" + ProcessNames.WORD);
 
+  /// A command that lists nodes.
+  private static final Pattern LIST = Pattern.compile("(?i)\\b(?:names|split|leave|keep)\\h[^;]*+");
+
+  /// Two words, unless one ends a short step and the other begins the next.
+  private static final String PAIR = "(?iU)(?<![>=])\\b%1$s\\b|\\b%1$s\\b(?!\\h*+[-+>=:])";
+
   private LineSlips() {}
 
   static boolean isDecoration(String line) {
@@ -82,6 +89,17 @@ final class LineSlips {
         .results()
         .map(MatchResult::group)
         .filter(it -> names.node(it).isPresent() && !StoryParser.VERBS.contains(it))
+        .findFirst();
+  }
+
+  /// Finds two names that follow each other in `names` and in a line, where only one can stand.
+  static Optional<String> splitName(String line, ProcessNames names) {
+    var text = LIST.matcher(ShortNotation.plain(StoryParser.withoutComment(line))).replaceAll("");
+    return names.list().stream()
+        .gather(Gatherers.windowSliding(2))
+        .filter(pair -> pair.size() == 2)
+        .map(pair -> String.join(" ", pair))
+        .filter(it -> Pattern.compile(PAIR.formatted(it)).matcher(text).find())
         .findFirst();
   }
 
@@ -136,7 +154,8 @@ final class LineSlips {
     if (typed.length() > Story.MAX_CHARS) {
       return Optional.empty();
     }
-    var text = SIDE_NAME.matcher(ShortNotation.plain(typed).strip()).replaceAll(" _ ");
+    var text =
+        SIDE_NAME.matcher(names.joined(ShortNotation.plain(typed)).strip()).replaceAll(" _ ");
     var mark = MARK.matcher(text);
     if (mark.lookingAt()) {
       return slip("slip.markdown", typed.replace('\t', ' '), mark.group().strip());
@@ -166,7 +185,7 @@ final class LineSlips {
     }
     var synonym = Usage.synonym(text).filter(_ -> !isSentence(text, verb) && !text.contains(";"));
     if (synonym.isPresent()) {
-      return slip("story.synonym", typed, names.in(synonym.get()));
+      return slip("story.synonym", typed, names.inNotation(synonym.get()));
     }
     if (above != null && (isSentence(text, verb) || mayEndSentence(line, above, false))) {
       return slip("slip.wrapped", typed);

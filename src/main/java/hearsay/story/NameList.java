@@ -39,7 +39,7 @@ public final class NameList {
         check(name);
       }
       if (!used.add(ShortNotation.lowerCase(name))) {
-        throw StoryException.of(ErrorKind.SYNTAX, "story.names.twice", name);
+        throw StoryException.of(ErrorKind.SYNTAX, "story.names.twice", ProcessNames.spaced(name));
       }
     }
     return new ProcessNames(names);
@@ -52,7 +52,7 @@ public final class NameList {
 
   /// Refuses the name of a process or a side unless it is one short word.
   static void checkSpelling(String name) throws StoryException {
-    var shown = Printable.shortened(name);
+    var shown = Printable.shortened(ProcessNames.spaced(name));
     var foreign = FOREIGN.matcher(name);
     if (foreign.find()) {
       throw StoryException.of(

@@ -56,14 +56,14 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     }
     var next = names.isEmpty() ? ProcessNames.NONE : NameList.parse(String.join(" ", names));
     if (sides.stream().anyMatch(it -> next.node(it).isPresent())) {
-      throw new StoryException(RENAME.get("side.has", name));
+      throw new StoryException(RENAME.get("side.has", ProcessNames.spaced(name)));
     }
     return new Renaming(next, same -> same);
   }
 
   /// Returns a typed text as the name of a side. It is empty if the side is to have its letter.
   ///
-  /// @param others the names of the other sides
+  /// @param others the displayed names of the other sides
   /// @throws StoryException with the reason, if the side cannot have this name
   public static String sideName(String typed, ProcessNames nodes, Collection<String> others)
       throws StoryException {
@@ -73,11 +73,11 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     }
     NameList.checkSpelling(name);
     if (SideLabels.isTaken(name, nodes)) {
-      throw StoryException.of("side.taken", name);
+      throw StoryException.of("side.taken", ProcessNames.spaced(name));
     } else if (SideLabels.LETTER.matcher(name).matches()) {
       throw new StoryException(RENAME.get("side.letter", name));
-    } else if (others.stream().anyMatch(name::equalsIgnoreCase)) {
-      throw new StoryException(RENAME.get("side.has", name));
+    } else if (others.stream().anyMatch(ProcessNames.spaced(name)::equalsIgnoreCase)) {
+      throw new StoryException(RENAME.get("side.has", ProcessNames.spaced(name)));
     }
     return name;
   }
@@ -167,7 +167,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
   private String command(String command, Story story) {
     return SETTING.matcher(command).lookingAt()
         ? command
-        : WORD.matcher(command).replaceAll(it -> word(it.group(), story));
+        : WORD.matcher(story.names().joined(command)).replaceAll(it -> word(it.group(), story));
   }
 
   private String word(String word, Story story) {
@@ -187,7 +187,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
   }
 
   private String nameOf(String node) {
-    return ShortNotation.normalized(names.name(node)); // drops the direction marks
+    return ShortNotation.normalized(names.inNotation(node)); // drops the direction marks
   }
 
   /// Tries each command of the step's line, because the parser keeps no columns.
@@ -196,7 +196,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     wanted.set(index, step);
     var notation =
         (step.isConcurrent() ? StoryParser.CONCURRENT + " " : "")
-            + ShortNotation.normalized(names.in(step.command().toString()));
+            + ShortNotation.normalized(names.inNotation(step.command().toString()));
     var lines = story.prose().text().split("\n", -1);
     int at = Math.max(0, story.sources().get(index).place().line() - 1);
     var line = lines[at];

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The names in `split America: n1 n4 | Europe: n2 n3`. They are read before the rest of the
-/// command, because they keep their capitals.
+/// command, because they keep their capitals. The colon ends a name, so that may have spaces.
 ///
 /// @param command the command with spaces in place of the names and their colons
 /// @param names one for each side, and empty for a side that has no name or only its letter
@@ -38,9 +38,9 @@ record SideLabels(String command, List<String> names) {
     var used = new HashSet<String>();
     for (var side : command.substring(verb.end()).split("\\|", -1)) {
       int colon = side.indexOf(':');
-      var name = colon < 0 ? "" : side.substring(0, colon).strip();
+      var name = colon < 0 ? "" : side.substring(0, colon).strip().replaceAll("\\h+", "_");
       if (colon >= 0) {
-        checkNamed(name, side.substring(colon + 1), nodes);
+        checkNamed(name, side, nodes);
         if (!used.add(ShortNotation.lowerCase(name))) {
           throw StoryException.of(ErrorKind.SYNTAX, "side.twice", name);
         }
@@ -73,21 +73,23 @@ record SideLabels(String command, List<String> names) {
         .map(it -> StoryException.of(ErrorKind.SYNTAX, "side.colon", Printable.shortened(it)));
   }
 
-  private static void checkNamed(String name, String members, ProcessNames nodes)
+  private static void checkNamed(String name, String side, ProcessNames nodes)
       throws StoryException {
     if (name.isEmpty()) {
       throw StoryException.of(ErrorKind.SYNTAX, "side.unnamed");
     }
     // In `n1 n2 Europe: n3`, the first word is a node and no part of the name.
-    var words = name.split("[\\h,]+", -1);
-    if (members.contains(":") || (words.length > 1 && isTaken(words[0], nodes))) {
+    var parts = side.split(":", -1);
+    var words = List.of(parts[0].strip().split("[\\h,]+", -1));
+    boolean hasNodes = isTaken(words.getFirst(), nodes) || words.stream().anyMatch(NameList::isId);
+    if (parts.length > 2 || (words.size() > 1 && hasNodes)) {
       throw StoryException.of(ErrorKind.SYNTAX, "side.bar");
     }
     NameList.checkSpelling(name);
     if (isTaken(name, nodes)) {
       throw StoryException.of(ErrorKind.SYNTAX, "side.taken", name);
     }
-    if (members.isBlank()) {
+    if (parts[1].isBlank()) {
       throw StoryException.of(ErrorKind.SYNTAX, "side.empty", name);
     }
   }

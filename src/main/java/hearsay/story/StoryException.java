@@ -91,7 +91,9 @@ public class StoryException extends Exception {
     var message =
         write == null
             ? String.valueOf(getMessage())
-            : names.in(() -> write.apply(ShortNotation.asTyped(place.command(), place.context())));
+            : names.inNotation(
+                names.draft(
+                    () -> write.apply(ShortNotation.asTyped(place.command(), place.context()))));
     return new StoryException(kind, message).orAtLine(place.line());
   }
 
@@ -104,6 +106,12 @@ public class StoryException extends Exception {
     var located = new StoryException(kind, message);
     located.line = number;
     return located;
+  }
+
+  StoryException withHint(String key, Object... arguments) {
+    var hinted = new StoryException(kind, getMessage() + "; " + TEXTS.get(key, arguments));
+    hinted.line = line;
+    return hinted;
   }
 
   /// Returns the error of each wrong line, in their order.

@@ -103,7 +103,7 @@ final class StoryParser {
     chars += commands.length();
     requireLength(chars);
     for (var command : ShortNotation.plain(commands).split(";", -1)) {
-      read(new Story.Place(line, command, commands));
+      read(new Story.Place(line, names().joined(command), commands));
     }
   }
 
@@ -213,7 +213,8 @@ final class StoryParser {
     var place = new Story.Place(typed.line(), command, "");
     try {
       if (command.isEmpty()) {
-        throw new StoryException(ErrorKind.SYNTAX, names().in(TEXTS.get("story.meanwhile")));
+        throw new StoryException(
+            ErrorKind.SYNTAX, names().inNotation(TEXTS.get("story.meanwhile")));
       } else if (verb(command).isEmpty()) {
         var text = isConcurrent ? command : typed.command();
         if (shortSteps.mayBeSteps(text) || !readPhrase(place, isConcurrent)) {
@@ -372,11 +373,9 @@ final class StoryParser {
     var to = tokens.takeIf("to") ? parser.nodes(new HashSet<>()) : null;
     for (var message : messages) {
       if (!steps.keep(message, to)) {
-        throw new StoryException(
-            ErrorKind.UNSENT,
-            opening
-                .names()
-                .in(() -> TEXTS.get("story.keep", ProcessNames.verbatim(shown), message)));
+        var text =
+            names().draft(() -> TEXTS.get("story.keep", ProcessNames.verbatim(shown), message));
+        throw new StoryException(ErrorKind.UNSENT, names().inNotation(text));
       }
     }
   }

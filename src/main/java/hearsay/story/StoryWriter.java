@@ -159,7 +159,7 @@ public final class StoryWriter {
     boolean renumbers =
         (!writer.renamed.isEmpty() && usesOthers(own, known))
             || (takesNumbers && usesOthers(later, known));
-    var lines = writer.lines.stream().map(it -> end.names().in(it.command())).toList();
+    var lines = writer.lines.stream().map(it -> end.names().inNotation(it.command())).toList();
     return new Insertion(steps, words, lines, renumbers);
   }
 
@@ -285,7 +285,7 @@ public final class StoryWriter {
                 Opening.write(rule, needsSeed(setup) ? seed : null, setup, Integer.MAX_VALUE)
                     .stream(),
                 lines.stream().map(Line::command))
-            .map(it -> end.names().in(it) + "\n")
+            .map(it -> end.names().inNotation(it) + "\n")
             .collect(Collectors.joining());
     lines.addAll(0, opening.stream().map(it -> new Line(it, false)).toList());
     var line = new StringBuilder();
@@ -294,7 +294,7 @@ public final class StoryWriter {
       if (i > 0) {
         line.append(lines.get(i - 1).isShort() && lines.get(i).isShort() ? " " : "; ");
       }
-      line.append(end.names().in(lines.get(i).command()));
+      line.append(end.names().inNotation(lines.get(i).command()));
     }
     return new Text(line.toString(), file, dependsOnTiming || Timing.isCutShort(journal, end));
   }

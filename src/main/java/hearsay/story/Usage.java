@@ -67,7 +67,7 @@ final class Usage {
   /// @param names those to use in the reason and the examples
   static StoryException refusal(
       String shown, String command, String word, String reason, ProcessNames names) {
-    var synonym = synonym(command).map(names::in);
+    var synonym = synonym(command).map(names::inNotation);
     if (synonym.isPresent()) {
       return StoryException.of(ErrorKind.SYNTAX, "story.synonym", shown, synonym.get());
     }
@@ -75,7 +75,7 @@ final class Usage {
       return StoryException.of(ErrorKind.SYNTAX, "slip.compare", shown);
     }
     var verb = verb(word).orElse("");
-    var examples = examples(verb).map(names::in);
+    var examples = examples(verb).map(names::inNotation);
     if (examples.isEmpty()) {
       return StoryException.of(
           ErrorKind.SYNTAX,
@@ -84,7 +84,7 @@ final class Usage {
     }
     return verb.equals(word)
         ? StoryException.of(
-            ErrorKind.SYNTAX, "story.usage", shown, names.in(reason), examples.get())
+            ErrorKind.SYNTAX, "story.usage", shown, names.inNotation(reason), examples.get())
         : StoryException.of(ErrorKind.SYNTAX, "story.verb", shown, word, examples.get());
   }
 

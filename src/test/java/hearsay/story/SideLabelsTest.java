@@ -77,8 +77,8 @@ class SideLabelsTest {
           names Köln Roma; split KÖLN: Köln | Roma    ~ side.taken        ~ KÖLN           ~
           split B: n1 | A: n2                         ~ side.letter       ~ B              ~ A
           split West: n1 | A: n2                      ~ side.letter       ~ A              ~ B
-          split Thirteen_char: n1 | n2                ~ story.names.long  ~ Thirteen_char  ~ 12
-          split New York: n1 | n2                     ~ story.names.sign  ~ New York       ~ ' '
+          split Thirteen_char: n1 | n2                ~ story.names.long  ~ Thirteen char  ~ 12
+          split West n1 East: n2 | n3                 ~ side.bar          ~                ~
           split US-East: n1 | n2                      ~ story.names.sign  ~ US-East        ~ -
           split "West": n1 | n2                       ~ story.names.sign  ~ "West"         ~ "
           split <b>: n1 | n2                          ~ story.names.sign  ~ <b>            ~ <

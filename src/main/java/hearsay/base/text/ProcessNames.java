@@ -1,6 +1,7 @@
 package hearsay.base.text;
 
 import java.text.Normalizer;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -8,7 +9,9 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The names that a story gives to n1, n2 and so on. Only this type turns a node's ID into its
 /// name, or a typed word into an ID.
@@ -16,6 +19,8 @@ import java.util.stream.IntStream;
 /// Sentences are written with IDs, and a view passes all its finished text through [#in], so that
 /// no sentence needs to know the names. A sentence that quotes the user, such as an event's name or
 /// a rule's output, wraps that part in [#verbatim]. Without names, no text is searched.
+///
+/// In notation a name is one word, such as `New_York`. People read it as "New York".
 public record ProcessNames(List<String> list) {
   public static final ProcessNames NONE = new ProcessNames(List.of());
 
@@ -26,6 +31,9 @@ public record ProcessNames(List<String> list) {
   private static final Pattern ID =
       Pattern.compile(
           "(?<![\\p{L}\\p{M}\\p{N}_=])n([1-9]\\d{0,3})(?![\\p{L}\\p{M}\\p{N}_]|\\.\\p{Ll})");
+
+  /// An underscore between two words. One before an ID stays, so that [#ID] never finds that.
+  private static final Pattern GAP = Pattern.compile("(?<=[^_])_(?=[^_])(?!n\\d)");
 
   /// The start of an ID that must stay. The word joiner is invisible, and hides it from [#ID].
   private static final String KEPT = "n\u2060";
@@ -50,20 +58,51 @@ public record ProcessNames(List<String> list) {
 
   /// Returns the name to display for a node, which is its ID if it has no other.
   public String name(String node) {
+    return name(node, ProcessNames::displayed);
+  }
+
+  private String name(String node, UnaryOperator<String> form) {
     for (int i = 0; i < list.size(); i++) {
       if (node.equals(id(i))) {
-        return displayed(list.get(i));
+        return form.apply(list.get(i));
       }
     }
     return node;
   }
 
-  /// Prepares the name of a node or a side for a sentence. A Hebrew or Arabic name gets direction
-  /// marks, or the two names in "n1→n2" would change places on the screen.
+  /// Prepares the name of a node or a side for people: `New_York` becomes "New York".
   public static String displayed(String name) {
+    return marked(spaced(name));
+  }
+
+  /// Like [#displayed], but without direction marks.
+  public static String spaced(String name) {
+    return name.contains("_") ? GAP.matcher(name).replaceAll(" ") : name;
+  }
+
+  /// A Hebrew or Arabic name gets direction marks, or the two names in "n1→n2" would change places.
+  private static String marked(String name) {
     return Direction.hasRightToLeft(name)
         ? Direction.LEFT_TO_RIGHT + name + Direction.LEFT_TO_RIGHT
         : name;
+  }
+
+  /// Turns the displayed names in a typed text back into words: "crash New York" becomes `crash
+  /// New_York`. Words that all name nodes of their own stay apart.
+  public String joined(String text) {
+    var names =
+        list.stream()
+            .map(ProcessNames::spaced)
+            .filter(it -> it.contains(" "))
+            .filter(it -> Stream.of(it.split(" ")).anyMatch(word -> node(word).isEmpty()))
+            .sorted(Comparator.comparingInt(String::length).reversed())
+            .map(it -> it.replace(" ", "(?:_|\\h++)"))
+            .collect(Collectors.joining("|"));
+    return names.isEmpty()
+        ? text
+        : Pattern.compile("(?iU)(?<![\\w=])(?:" + names + ")(?!\\w)")
+            .matcher(text)
+            .replaceAll(it -> it.group().replaceAll("\\h+", "_"));
   }
 
   /// Returns the ID of the node with this name, in any case and Unicode normal form. IŞIK finds
@@ -79,10 +118,19 @@ public record ProcessNames(List<String> list) {
 
   /// Puts names in place of the IDs in a text that quotes no user, or that comes from a [#draft].
   public String in(String text) {
+    return in(text, ProcessNames::displayed);
+  }
+
+  /// Like [#in(String)], for notation or a text that suggests some. Each name stays one word.
+  public String inNotation(String text) {
+    return in(text, ProcessNames::marked);
+  }
+
+  private String in(String text, UnaryOperator<String> form) {
     if (isEmpty()) {
       return text;
     }
-    var named = ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(name(id.group())));
+    var named = ID.matcher(text).replaceAll(id -> Matcher.quoteReplacement(name(id.group(), form)));
     return DRAFTING.isBound() ? named : named.replace(KEPT, "n");
   }
 
@@ -111,6 +159,7 @@ public record ProcessNames(List<String> list) {
 
   private static String lowerCase(String word) {
     return Normalizer.normalize(word.replaceAll("\\p{Cf}", ""), Normalizer.Form.NFKC)
+        .replace(' ', '_')
         .toLowerCase(Locale.ROOT)
         .replace("i\u0307", "i");
   }

@@ -28,12 +28,14 @@ public final class StoryBookmarks {
   public static List<Bookmark> among(
       List<Bookmark> bookmarks, List<TakenStep> steps, ProcessNames names) {
     var taken =
-        steps.stream().map(it -> withoutTime(names.in(it.step().toString()))).collect(toSet());
+        steps.stream()
+            .map(it -> withoutTime(names.inNotation(it.step().toString())))
+            .collect(toSet());
     // A recording of an earlier release has IDs in its bookmarks.
     Predicate<String> isStep =
         text ->
             isShortStep(text, name -> names.node(name).isPresent())
-                || taken.contains(withoutTime(names.in(text)));
+                || taken.contains(withoutTime(names.inNotation(text)));
     return bookmarks.stream()
         .filter(it -> Stream.of(it.text().split("; ", -1)).allMatch(isStep))
         .toList();

@@ -23,6 +23,17 @@ class ProcessNamesTest {
     assertThat(NAMES.in(text)).isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"New_York, New York", "A_B_2, A B 2", "Last_, Last_", "Old_n2, Old_n2"})
+  void peopleReadASpaceWhereNotationHasAnUnderscore(String word, String shown) {
+    var names = new ProcessNames(List.of(word, "Q"));
+
+    assertThat(names.in(names.in("n1+1"))).isEqualTo(shown + "+1");
+    assertThat(names.inNotation("n1+1")).isEqualTo(word + "+1");
+    assertThat(names.joined(shown + "+1")).isEqualTo(word + "+1");
+    assertThat(names.node(shown)).contains("n1");
+  }
+
   @Test
   void theUsersOwnWordsStayHoweverOftenATextIsRenamed() {
     assertThat(NAMES.in(() -> "n2, " + NAMES.in(() -> "n1: " + verbatim("{n1: 2}"))))

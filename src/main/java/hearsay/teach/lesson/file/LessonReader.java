@@ -201,6 +201,10 @@ final class LessonReader {
     var words = value.list().stream().map(YamlValue::text).toList();
     try {
       var names = NameList.parse(String.join(" ", words)).list();
+      if (words.size() == 1 && words.getFirst().matches("(?=.*,).*[^, ] +[^, ].*")) {
+        context.warn(
+            value.place(), "each word names a node: write a name as one, such as New_York");
+      }
       if (words.size() == 1 || names.size() == words.size()) {
         return names;
       }

@@ -92,7 +92,7 @@ public record TypedAnswer(
   /// Parses an answer, ignoring a trailing remark. Returns empty for invalid or ambiguous input.
   public Optional<Value> parse(String typed) {
     var text =
-        WORD.matcher(TypedText.plain(typed))
+        WORD.matcher(processes.joined(TypedText.plain(typed)))
             .replaceAll(word -> processes.node(word.group()).orElse(word.group()));
     var whole = value(text);
     if (whole.isPresent()) {

@@ -43,7 +43,8 @@ public record TypedVector(Value.@Nullable Vector vector, String problem) {
     if (typed.length() > MAX_CHARACTERS) {
       return invalid("vector.invalid", size);
     }
-    var text = TypedText.plain(typed).replaceAll("\\s+", " ").replaceAll("[\"'“”„]", "");
+    var text =
+        names.joined(TypedText.plain(typed)).replaceAll("\\s+", " ").replaceAll("[\"'“”„]", "");
     text = ENCLOSURE.matcher(LABEL.matcher(text).replaceFirst("")).replaceAll("");
     var parts = entries(text, size);
     if (parts.stream().allMatch(NAMED.asMatchPredicate())) {
@@ -79,7 +80,7 @@ public record TypedVector(Value.@Nullable Vector vector, String problem) {
         return invalid("vector.unknown", word);
       }
       if (!seen.add(node)) {
-        return invalid("vector.twice", word);
+        return invalid("vector.twice", ProcessNames.spaced(word));
       }
       entries.set(node - 1, Long.valueOf(part.substring(colon + 1)));
     }

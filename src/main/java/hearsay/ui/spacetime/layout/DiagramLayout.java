@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.causality.Timestamp;
@@ -531,7 +532,10 @@ public final class DiagramLayout {
     return index.isManual()
         && StoryBookmarks.isShortStep(
             mark.name(),
-            name -> index.lifetimes().nodes().stream().map(index::title).anyMatch(name::equals));
+            name ->
+                index.lifetimes().nodes().stream()
+                    .map(index::title)
+                    .anyMatch(ProcessNames.spaced(name)::equals));
   }
 
   private Flag flag(Bookmark mark) {

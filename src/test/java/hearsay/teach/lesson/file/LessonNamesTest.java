@@ -59,6 +59,13 @@ class LessonNamesTest {
   }
 
   @Test
+  void warnsOfANameThatIsReadAsTwo() {
+    assertThat(read("names: 'New York, Oslo'").problems())
+        .anyMatch(problem -> !problem.isFatal() && problem.place().line() == 6);
+    assertThat(read("names: 'Ana, Ben'").problems()).noneMatch(it -> it.place().line() == 6);
+  }
+
+  @Test
   void namesDoNotChangeTheHash() {
     assertThat(LessonHash.of(lesson("names: [Ana, Ben]")))
         .isEqualTo(LessonHash.of(lesson("nodes: 2")));
