@@ -50,9 +50,10 @@ public record Renamer(Script script) {
         now.nodes().keySet().stream().map(it -> sideName(now, it)).filter(it -> !it.equals(old));
     var name = Renaming.sideName(typed, now.names(), others.toList());
     if (!old.isEmpty()) {
+      var word = old.replace(' ', '_');
       apply(
           new Renaming(
-              now.names(), it -> it.stream().map(step -> renamed(step, old, name)).toList()));
+              now.names(), it -> it.stream().map(step -> renamed(step, word, name)).toList()));
     } else if (!name.isEmpty()) {
       apply(firstName(node, name));
     }

@@ -93,7 +93,7 @@ public final class StoryRecorder implements AutoCloseable {
       try {
         play(group);
       } finally {
-        var name = story.names().in(story.notation(played));
+        var name = story.names().inNotation(story.notation(played));
         if (!(group.getFirst().command() instanceof Command.StartOver)) {
           bookmarks.add(Bookmark.of(position(), name));
         }

@@ -83,7 +83,7 @@ class RenamesTest {
     renameNode("n2", "West 1");
 
     assertThat(user.model.renames().targetProperty().get()).isNull();
-    assertThat(nodes()).containsExactly("n1 West_1 n3");
+    assertThat(nodes()).containsExactly("n1 West 1 n3");
     assertThat(user.model.timeline().run()).isSameAs(run);
     assertThat(user.taken()).hasSize(1);
     assertThat(user.values()).containsExactly(1L, 1L, 1L);
@@ -144,20 +144,20 @@ class RenamesTest {
     renameSide("n1", "West-1");
     renameSide("n3", "East");
 
-    assertThat(sides()).containsExactlyInAnyOrder("West_1", "East");
+    assertThat(sides()).containsExactlyInAnyOrder("West 1", "East");
     assertThat(user.taken()).hasSize(steps.split(";", -1).length + 1);
     var story = user.copy();
     assertThat(story).contains("West_1: n1 n2", "East: n3").containsOnlyOnce("split");
     var picture = user.pictures();
     user.open(story);
     user.list().steps().forEach(_ -> user.next());
-    assertThat(sides()).containsExactlyInAnyOrder("West_1", "East");
+    assertThat(sides()).containsExactlyInAnyOrder("West 1", "East");
     assertThat(user.pictures()).isEqualTo(picture);
   }
 
   @Test
   void namedSideChangesAndLosesItsName() {
-    take("split West: n1 n2 | East: n3");
+    take("split Far_West: n1 n2 | East: n3");
 
     renameSide("n1", "North");
     assertThat(sides()).containsExactly("North", "East");
