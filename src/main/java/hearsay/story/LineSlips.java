@@ -58,9 +58,6 @@ final class LineSlips {
   /// A command that lists nodes.
   private static final Pattern LIST = Pattern.compile("(?i)\\b(?:names|split|leave|keep)\\h[^;]*+");
 
-  /// Two words, unless one ends a short step and the other begins the next.
-  private static final String PAIR = "(?iU)(?<![>=])\\b%1$s\\b|\\b%1$s\\b(?!\\h*+[-+>=:])";
-
   private LineSlips() {}
 
   static boolean isDecoration(String line) {
@@ -95,11 +92,13 @@ final class LineSlips {
   /// Finds two names that follow each other in `names` and in a line, where only one can stand.
   static Optional<String> splitName(String line, ProcessNames names) {
     var text = LIST.matcher(ShortNotation.plain(StoryParser.withoutComment(line))).replaceAll("");
+    // In `m1>Ana Ben+1`, one name ends a step and the other begins the next.
+    var apart = "(?iU)(?<![>=])\\b%1$s\\b|\\b%1$s\\b(?!\\h*+[-+>=:])";
     return names.list().stream()
         .gather(Gatherers.windowSliding(2))
         .filter(pair -> pair.size() == 2)
         .map(pair -> String.join(" ", pair))
-        .filter(it -> Pattern.compile(PAIR.formatted(it)).matcher(text).find())
+        .filter(it -> Pattern.compile(apart.formatted(it)).matcher(text).find())
         .findFirst();
   }
 

@@ -75,6 +75,16 @@ class NamesEverywhereTest {
   }
 
   @Test
+  void theWindowShowsANameWithItsSpaceOrInItsShortForm() {
+    for (var story : Sweep.every(3, STORIES)) {
+      present((NAMES + story).replace("Ayşe", "São_Paulo").replace("Köln", "Frankfurt"));
+    }
+
+    assertThat(texts).contains("São Paulo", "SP");
+    assertThat(found("São_Paulo|[SF]\\p{L}{0,2}…\\p{L}+")).isEmpty();
+  }
+
+  @Test
   void anEventMayBeCalledLikeANode() {
     present("names M N; N=n1 N+1=n2");
 

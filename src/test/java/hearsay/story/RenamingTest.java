@@ -35,7 +35,7 @@ class RenamingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"lima", "crash", "n3", "m1", "east", "1st", "a,b", "Thirteen_long"})
+  @ValueSource(strings = {"lima", "crash", "n3", "m1", "east", "1st", "a,b", "Thirteen long"})
   void impossibleNodeNameIsRefused(String typed) {
     assertThatThrownBy(() -> Renaming.ofNode("n2", typed, LIMA, List.of("East")))
         .isInstanceOf(StoryException.class)

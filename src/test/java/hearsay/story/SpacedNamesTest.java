@@ -8,6 +8,7 @@ import hearsay.base.text.Texts;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Bookmark;
 import hearsay.journal.event.Step;
+import hearsay.journal.spacetime.DiagramReader;
 import hearsay.journal.steps.StoryBookmarks;
 import hearsay.journal.text.StepText;
 import hearsay.run.StoryRecorder;
@@ -77,6 +78,18 @@ class SpacedNamesTest {
     assertThatThrownBy(() -> Story.parse("names Oslo_Nord Oslo_Sør Oslo; " + command))
         .hasMessageContaining("Oslo_")
         .hasMessageNotContaining("Oslo Nord");
+  }
+
+  @Test
+  void theDiagramKeepsTheNodesOfASideApart() throws Exception {
+    var story = Story.parse("names New_York Oslo Bern; split n1 n2 | n3");
+    var journal = StoryRecorder.record(story, ClusterSettings.of(1)).journal();
+    var index = DiagramReader.readAll(journal, journal.end());
+    index.classifyInFlight(journal.latest());
+
+    assertThat(index.bands().bands())
+        .map(it -> it.shortText(index::title))
+        .contains("New York, Oslo | Bern");
   }
 
   @Test

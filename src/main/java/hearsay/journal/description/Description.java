@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// What a state or a message holds, as a value and labelled rows in the current language. Views
@@ -94,6 +95,12 @@ public record Description(String value, List<Row> rows) {
 
     public Row with(List<Cell> others) {
       return new Row(kind, label, brief, others);
+    }
+
+    /// Returns this row with other labels, such as short names.
+    public Row map(UnaryOperator<String> labels) {
+      var others = cells.stream().map(it -> it.labelled(labels.apply(it.label))).toList();
+      return new Row(kind, labels.apply(label), labels.apply(brief), others);
     }
 
     /// Whether the cells are the entries of a version vector.
@@ -179,6 +186,10 @@ public record Description(String value, List<Row> rows) {
 
     public Cell with(Set<Mark> others) {
       return new Cell(label, figure, colour, updates, replica, others);
+    }
+
+    public Cell labelled(String other) {
+      return new Cell(other, figure, colour, updates, replica, marks);
     }
 
     public boolean is(Mark mark) {

@@ -1,6 +1,7 @@
 package hearsay.journal.description;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The replicas of one snapshot, which give the entries of states and messages their labels,
 /// colours and order. Instances are immutable; create one per snapshot and reuse it.
@@ -45,6 +47,7 @@ public final class Replicas {
   private final List<ActorId> columns;
   private final EntryStyle style;
   private final ClusterSnapshot snapshot;
+  private @Nullable ShortNames shortNames;
 
   private Replicas(
       Map<ActorId, Integer> incarnations,
@@ -129,6 +132,11 @@ public final class Replicas {
 
   public ProcessNames names() {
     return snapshot.names();
+  }
+
+  public ShortNames shortNames() {
+    shortNames = shortNames == null ? snapshot.shortNames() : shortNames;
+    return shortNames;
   }
 
   /// Whether the nodes merge by their rule, so that a view may spell out the arithmetic.

@@ -120,7 +120,9 @@ final class EntryRows {
     var result = result(merge.result());
     var headings = columns.stream().map(Counts::heading).toList();
     var text = SideRows.had(sides, Row::value) + " " + arithmetic(headings, result);
-    return new MergeTable(TEXTS.get("caption"), headings, sides, Optional.of(result), "", text);
+    var names = merge.before().shortNames();
+    return new MergeTable(
+        TEXTS.get("caption"), headings, sides, Optional.of(result), "", text, names);
   }
 
   private Row side(int index) {

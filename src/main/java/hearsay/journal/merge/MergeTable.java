@@ -1,5 +1,6 @@
 package hearsay.journal.merge;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Replicas;
@@ -25,7 +26,8 @@ public record MergeTable(
     List<Row> sides,
     Optional<Row> result,
     String note,
-    String text) {
+    String text,
+    ShortNames names) {
   public MergeTable {
     columns = List.copyOf(columns);
     sides = List.copyOf(sides);
@@ -105,7 +107,7 @@ public record MergeTable(
 
   /// Returns a table without rows, for a merge about which only one line can be said.
   public static MergeTable ofNote(String note) {
-    return new MergeTable("", List.of(), List.of(), Optional.empty(), note, note);
+    return new MergeTable("", List.of(), List.of(), Optional.empty(), note, note, ShortNames.NONE);
   }
 
   static MergeTable of(Merge merge) {
@@ -117,6 +119,23 @@ public record MergeTable(
     return merge.now().rule().type().hasHistory()
         ? new StateRows(merge, replicas).table()
         : new VersionRows(merge).table();
+  }
+
+  /// Returns the same table with the short forms of the names.
+  public MergeTable shortened() {
+    var headings =
+        columns.stream()
+            .map(it ->
+                new Column(names.in(it.label), it.colour, it.isSubtracted, it.owner, it.counts))
+            .toList();
+    var rows = sides.stream().map(this::shortened).toList();
+    return new MergeTable(caption, headings, rows, result.map(this::shortened), note, text, names);
+  }
+
+  private Row shortened(Row row) {
+    var cells = row.cells.stream().map(it -> new Cell(names.in(it.text), it.fate, it.colour));
+    var name = row.nodes.isEmpty() ? names.in(row.name) : row.name;
+    return new Row(name, names.in(row.nodes), row.side, cells.toList(), row.value);
   }
 
   /// Returns the result of a table with columns as a sum, such as "2 + 1 = 3".

@@ -21,7 +21,7 @@ import java.util.function.Function;
 final class SideRows {
   private static final Texts TEXTS = Texts.of(SideRows.class);
 
-  /// The longest list of nodes. A side whose list would be longer has only their number.
+  /// The longest list of nodes. A side has only their number if short names would be longer.
   private static final int MAX_LIST_CHARACTERS = 20;
 
   private SideRows() {}
@@ -57,6 +57,7 @@ final class SideRows {
         runs.stream()
             .map(it -> it.size() > 2 ? it.getFirst() + "…" + it.getLast() : String.join(", ", it))
             .collect(joining(", "));
+    list = list.length() > MAX_LIST_CHARACTERS ? before.shortNames().in(list) : list;
     return list.length() > MAX_LIST_CHARACTERS && side.members().size() > 1
         ? TEXTS.get("nodes", side.members().size())
         : list;

@@ -25,7 +25,8 @@ record StateRows(Merge merge, Replicas replicas) {
     var result = Row.result(TEXTS.get("row.merged"), parts(merged), SideRows.value(merged));
     var sides = merge.sides().stream().map(side -> row(side, result)).toList();
     var text = SideRows.had(sides, StateRows::words) + " " + TEXTS.get("merged", words(result));
-    return new MergeTable("", List.of(), sides, Optional.of(result), "", text);
+    return new MergeTable(
+        "", List.of(), sides, Optional.of(result), "", text, replicas.shortNames());
   }
 
   private Row row(Merge.Side side, Row result) {

@@ -70,8 +70,9 @@ final class VersionRows {
       }
     }
     expected().ifPresent(value -> sentences.add(TEXTS.get("expected", value)));
+    var text = String.join(" ", sentences);
     return new MergeTable(
-        "", List.of(), sides, Optional.of(result()), note, String.join(" ", sentences));
+        "", List.of(), sides, Optional.of(result()), note, text, merge.before().shortNames());
   }
 
   /// A wrong value and its correction are one cell, which nobody can take for a version.

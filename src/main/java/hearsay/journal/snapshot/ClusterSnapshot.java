@@ -2,6 +2,7 @@ package hearsay.journal.snapshot;
 
 import hearsay.base.text.Detail;
 import hearsay.base.text.ProcessNames;
+import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -103,6 +104,15 @@ public record ClusterSnapshot(
   /// Returns what the run's story calls its nodes.
   public ProcessNames names() {
     return environment.processNames();
+  }
+
+  /// Returns the short forms of the nodes' and sides' names. Keep the result while drawing.
+  public ShortNames shortNames() {
+    var titles = nodes.keySet().stream().map(this::displayName);
+    var sides = Stream.ofNullable(environment.sideNames()).flatMap(it -> it.values().stream());
+    return new ShortNames(
+        Stream.concat(names().list().stream().map(ProcessNames::spaced), titles).toList(),
+        sides.map(ProcessNames::spaced).distinct().toList());
   }
 
   public ClusterSnapshot withNames(List<String> names) {

@@ -74,8 +74,9 @@ record PartitionSummary(List<Group> sides, Map<Integer, String> given) {
 
   private String name(Group side, UnaryOperator<String> titles) {
     var nodes = NodeNames.sorted(side.members()).stream().map(titles).toList();
+    var gap = nodes.stream().anyMatch(it -> it.contains(" ")) ? ", " : " ";
     var list =
-        nodes.size() > MAX_NAMED ? NodeNames.joinTruncated(nodes, 3) : String.join(" ", nodes);
+        nodes.size() > MAX_NAMED ? NodeNames.joinTruncated(nodes, 3) : String.join(gap, nodes);
     var name = given.get(side.index());
     return name == null ? list : name + " (" + list + ")";
   }

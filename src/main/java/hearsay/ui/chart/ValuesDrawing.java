@@ -276,23 +276,19 @@ final class ValuesDrawing implements TimeChartRenderer {
               MIN_NAME_CHARACTERS,
               (int) ((surface.width() - plot.right()) / (CHARACTER_EM * em)) - VALUE_CHARACTERS);
       var titles = nodes.stream().map(moment.names()::name).toList();
-      var names = ShortNames.of(titles, width, name -> ShortNames.withoutMiddle(name, width));
+      var names = new ShortNames(titles, List.of());
       var running = new ArrayList<String>();
       var last = new ArrayList<Double>();
       for (int i = 0; i < nodes.size(); i++) {
         double value = lines.get(i).applyAsDouble(series.bucketAt(moment.cursorMillis()));
         if (!Double.isNaN(value) && !moment.departedNodes().contains(nodes.get(i))) {
-          running.add(names.getOrDefault(titles.get(i), ""));
+          running.add(names.in(titles.get(i), width));
           last.add(value);
         }
       }
       for (var label :
           EndLabel.of(
-              running,
-              last,
-              names.getOrDefault(moment.names().name(highlighted), ""),
-              values,
-              em)) {
+              running, last, names.in(moment.names().name(highlighted), width), values, em)) {
         double x = plot.right() + 0.6 * em;
         if (label.isHighlighted()) {
           surface.writeBold(label.text(), x, label.y(), Anchor.START, colors.ink());

@@ -97,6 +97,27 @@ class StoryPictureTest {
     assertThat(err.toString()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "graph, 1280, pn, 1",
+    "graph, 700, pn, 1",
+    "inside, 1280, pn, 1",
+    "graph, 900, or-set, milk"
+  })
+  void aNameIsWholeOrHasItsOneShortForm(String view, int width, String rule, String amount)
+      throws IOException {
+    var story =
+        "rule %s; names New_York São_Paulo Frankfurt Freiburg Lisbon; n1+%2$s n2+%2$s n3+%2$s"
+            + " n1>n2";
+
+    var svg = export(story.formatted(rule, amount), "svg", "--view=" + view, "--width=" + width);
+
+    assertThat(text(svg))
+        .contains("NY", "SP", "Fra")
+        .doesNotContain("_")
+        .doesNotContainPattern("\\p{L}…");
+  }
+
   @Test
   void shortenedNameIsReported() throws IOException {
     export("names Wolfgangsees B C D E; n3+1", "svg", "--width=300", "--height=300");

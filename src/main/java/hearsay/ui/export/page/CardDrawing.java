@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.description.Description.Kind;
 import hearsay.ui.draw.SvgSurface;
@@ -29,7 +30,7 @@ final class CardDrawing {
   record Shape(CardMetrics metrics, boolean hasBuffer, double smallest) {}
 
   private final Shape shape;
-  private final List<String> names;
+  private final ShortNames names;
   private final double em;
   private final double width;
 
@@ -46,8 +47,8 @@ final class CardDrawing {
 
   private final double nameRoom;
 
-  /// @param names those of all nodes
-  CardDrawing(Shape shape, List<String> names) {
+  /// @param titles the names of all nodes
+  CardDrawing(Shape shape, List<String> titles, ShortNames names) {
     this.shape = shape;
     this.names = names;
     var metrics = shape.metrics;
@@ -59,48 +60,39 @@ final class CardDrawing {
     pad = (isFull ? 0.4 : 0.25) * em;
     header = Math.min(1.5 * em, height - 2 * pad);
     nameRoom = isTiny ? 0.9 * width : Math.max(0.55 * width, isFull ? width - 4 * em : 0);
-    double widest = names.stream().mapToDouble(Markup::ems).max().orElse(0);
+    var svg = new Markup(shape.smallest, names);
+    double widest =
+        titles.stream().mapToDouble(it -> Markup.ems(svg.fitting(it, nameRoom))).max().orElse(0);
     chip = Math.min(nameRoom, widest * em) + 0.6 * em;
   }
 
   List<String> name(String title, int colour) {
-    var svg = new Markup(shape.smallest);
-    var name = distinct(title, svg);
+    var svg = new Markup(shape.smallest, names);
+    var name = svg.fitting(title, nameRoom);
     if (!isTiny) {
       double size = svg.size(name, em, nameRoom);
-      var box = new Box(pad, pad, size * Markup.ems(name) + 0.6 * em, header);
+      var box = new Box(pad, pad, Math.min(nameRoom, size * Markup.ems(name)) + 0.6 * em, header);
       svg.group(
           "owner",
           colour,
           it -> {
             it.rectangle("", box, 0.3 * em);
-            it.write(name, "name chip", box.center().x(), box.center().y(), size, nameRoom);
+            it.writeWhole(name, "name chip", box.center().x(), box.center().y(), size, nameRoom);
           });
     } else if (width >= NAMED_TINY) {
-      svg.write(name, "name", width / 2, 0.3 * width, 0.32 * width, nameRoom);
+      svg.writeWhole(name, "name", width / 2, 0.3 * width, 0.32 * width, nameRoom);
     }
     return svg.elements();
   }
 
-  /// Shortens a name. If another would then look the same, it ends in the node's number.
-  private String distinct(String name, Markup svg) {
-    var shown = svg.shortened(name, nameRoom);
-    if (shown.equals(name)
-        || names.stream().filter(it -> svg.shortened(it, nameRoom).equals(shown)).count() < 2) {
-      return shown;
-    }
-    var number = "#" + (names.indexOf(name) + 1);
-    return svg.shortened(name, nameRoom - shape.smallest * Markup.ems(number)) + number;
-  }
-
   List<String> face(CardState state) {
-    var svg = new Markup(shape.smallest);
+    var svg = new Markup(shape.smallest, names);
     draw(svg, state);
     return svg.elements();
   }
 
   CardSlots slots(CardState state) {
-    return draw(new Markup(shape.smallest), state);
+    return draw(new Markup(shape.smallest, names), state);
   }
 
   private CardSlots draw(Markup svg, CardState state) {
@@ -133,8 +125,9 @@ final class CardDrawing {
       svg.add(
           "<path class=\"cross\" d=\"M0 0L%1$s %1$sM%1$s 0L0 %1$s\"/>"
               .formatted(Markup.number(width)));
-    } else if (!state.below().isEmpty()) {
-      svg.write(state.below(), "tag below", width / 2, 1.3 * width, 0.35 * width, 4 * width);
+    }
+    if (state.isDown() ? state.isErased() : !state.below().isEmpty()) {
+      svg.write(line(state), "tag below", width / 2, 1.3 * width, 0.35 * width, 4 * width);
     }
   }
 
@@ -162,9 +155,14 @@ final class CardDrawing {
     double top = pad + header;
     double free = shape.metrics.memoryHeight() - top;
     double room = width - 2 * pad;
-    if (svg.fits(text, room) && shape.smallest <= free) {
+    if (fitsFace(text)) {
       svg.write(text, "emptied warning", width / 2, top + free / 2, Math.min(free, 1.2 * em), room);
     }
+  }
+
+  private boolean fitsFace(String text) {
+    return shape.smallest * Markup.ems(text) <= width - 2 * pad
+        && shape.smallest <= shape.metrics.memoryHeight() - pad - header;
   }
 
   /// The value stands beside a short name, and under a long one.
@@ -252,11 +250,16 @@ final class CardDrawing {
     return isFull || state.isHarmed() ? state.above() : "";
   }
 
-  private static String below(CardState state) {
+  /// An erased disk takes the place of the status, if the face has no room for it.
+  private String line(CardState state) {
+    return state.isErased() && (isTiny || !fitsFace(state.emptied()))
+        ? state.emptied()
+        : state.below();
+  }
+
+  private String below(CardState state) {
     var role = state.role() == GossipRole.NONE ? "" : state.role().text();
-    return !state.below().isEmpty()
-        ? state.below()
-        : state.heard().isEmpty() ? role : state.heard();
+    return !state.below().isEmpty() ? line(state) : state.heard().isEmpty() ? role : state.heard();
   }
 
   /// A remark shrinks to about the card's width, and then sticks out before it is shortened.

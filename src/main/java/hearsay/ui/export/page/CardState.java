@@ -21,4 +21,5 @@ record CardState(
     boolean isDown,
     boolean isHarmed,
     boolean isOpened,
-    String emptied) {}
+    String emptied,
+    boolean isErased) {}

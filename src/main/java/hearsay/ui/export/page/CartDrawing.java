@@ -66,8 +66,7 @@ record CartDrawing(Markup svg, double em) {
   }
 
   private static void writeDots(Markup tile, List<Cell> dots, Box box, double size) {
-    var texts =
-        dots.stream().map(it -> tile.shortened(it.figure(), box.width() / dots.size())).toList();
+    var texts = dots.stream().map(it -> dot(tile, it.figure(), box.width() / dots.size())).toList();
     var spans = new StringBuilder();
     for (int index = 0; index < dots.size(); index++) {
       spans.append(
@@ -81,6 +80,12 @@ record CartDrawing(Markup svg, double em) {
         box.center().x(),
         box.y() + 0.75 * box.height(),
         tile.size(String.join(" ", texts), size, 0.95 * box.width()));
+  }
+
+  /// Without room for its name, a dot has its number and its colour.
+  private static String dot(Markup tile, String whole, double room) {
+    var text = tile.fitting(whole, room);
+    return tile.fits(text, room) ? text : text.replaceFirst(".*(?=·)", "");
   }
 
   /// Returns the window's picture of an item, as pairs of a path and its fill.

@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.ShortNames;
 import hearsay.journal.description.Description.Cell;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.draw.TextWidth;
@@ -14,10 +15,15 @@ final class Markup {
   /// The page has no font of its own, and the reader's may be wider than the window's.
   private static final double WIDER = 1.08;
 
+  /// The share of its estimated width to which a name may be squeezed.
+  private static final double MIN_WIDTH = 0.55;
+
   private final double smallest;
+  private final ShortNames names;
   private final List<String> elements = new ArrayList<>();
 
-  Markup(double smallest) {
+  Markup(double smallest, ShortNames names) {
+    this.names = names;
     this.smallest = smallest;
   }
 
@@ -44,10 +50,15 @@ final class Markup {
     return Math.max(smallest, Math.min(largest, room / Math.max(0.01, ems(text))));
   }
 
-  /// Leaves out as much of a text's middle as it takes to fit.
+  /// Returns a text that fits as it is, and any other with short names.
+  String fitting(String text, double room) {
+    return fits(text, room) ? text : names.in(text);
+  }
+
+  /// Leaves out as much of a [#fitting] sentence's middle as it takes to fit.
   String shortened(String text, double room) {
-    var points = text.codePoints().toArray();
-    var shown = text;
+    var shown = fitting(text, room);
+    var points = shown.codePoints().toArray();
     int most = (int) (room / smallest / ems("."));
     for (int kept = Math.min(most, points.length - 1); kept > 0 && !fits(shown, room); kept--) {
       int tail = kept / 2;
@@ -57,16 +68,33 @@ final class Markup {
     return fits(shown, room) ? shown : "";
   }
 
+  ShortNames names() {
+    return names;
+  }
+
   /// Writes a text whose middle is at the height `y`. Its class says how it is aligned with `x`.
   void write(String text, String style, double x, double y, double largest, double room) {
     var shown = shortened(text, room);
     writeMarkup(SvgSurface.escaped(shown), style, x, y, size(shown, largest, room));
   }
 
+  /// Writes a label that must not be shortened. It gets narrower letters, or else is left out.
+  void writeWhole(String name, String style, double x, double y, double largest, double room) {
+    if (fits(name, room / MIN_WIDTH)) {
+      var narrow = " textLength=\"" + number(room - 2) + "\" lengthAdjust=\"spacingAndGlyphs\"";
+      var attributes = classes(style) + (fits(name, room) ? "" : narrow);
+      text(SvgSurface.escaped(name), attributes, x, y, size(name, largest, room));
+    }
+  }
+
   void writeMarkup(String content, String style, double x, double y, double size) {
+    text(content, classes(style), x, y, size);
+  }
+
+  private void text(String content, String attributes, double x, double y, double size) {
     add(
         "<text%s x=\"%s\" y=\"%s\" font-size=\"%s\">%s</text>"
-            .formatted(classes(style), number(x), number(y + 0.35 * size), number(size), content));
+            .formatted(attributes, number(x), number(y + 0.35 * size), number(size), content));
   }
 
   void rectangle(String style, Box box, double radius) {
@@ -83,7 +111,7 @@ final class Markup {
 
   /// Adds a group as a single element, in which `--origin` is the colour of a [Cell].
   void group(String style, int colour, Consumer<Markup> drawing) {
-    var parts = new Markup(smallest);
+    var parts = new Markup(smallest, names);
     drawing.accept(parts);
     add(
         "<g%s style=\"--origin:%s\">%s</g>"

@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.Journal;
 import hearsay.journal.description.EntryStyle;
@@ -59,6 +60,7 @@ final class PageCards {
   private final Map<String, Track> titles = new HashMap<>();
   private final Map<Face, CardSlots> slots = new HashMap<>();
   private final Shades shades = new Shades();
+  private ShortNames shortNames = ShortNames.NONE;
 
   PageCards(Pool<String> nodes) {
     this.nodes = nodes;
@@ -92,6 +94,7 @@ final class PageCards {
             new CardModels.UiState(Map.of(), Map.of(), "", false, true, marks, badges),
             Highlights.NONE,
             PageCaptions.MUCH_LATER_NANOS);
+    shortNames = now.shortNames();
     boolean hasRows = Replicas.of(now).style() != EntryStyle.DOT;
     for (var name : NodeNames.sorted(models.keySet())) {
       var model = Objects.requireNonNull(models.get(name));
@@ -130,7 +133,8 @@ final class PageCards {
         card.isDown() || card.isGone(),
         isHarmed,
         isOpened,
-        card.emptiedText());
+        card.emptiedText(),
+        card.isErased());
   }
 
   private static ObjectNode json(CardModel card, CardState state, ClusterSnapshot now) {
@@ -179,7 +183,7 @@ final class PageCards {
   }
 
   private CardDrawing drawing(CardDrawing.Shape shape) {
-    return new CardDrawing(shape, names.values().stream().map(Title::text).distinct().toList());
+    return new CardDrawing(shape, names.values().stream().map(Title::text).toList(), shortNames);
   }
 
   /// Returns the slots of a plan's cards at a time. Call it after the last sample.

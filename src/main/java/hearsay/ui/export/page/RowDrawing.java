@@ -63,10 +63,14 @@ record RowDrawing(Markup svg, double em) {
   }
 
   /// Fills a box with cells or a stacked bar. A cell without room has no label, or only its colour.
-  private void drawEntries(List<Cell> cells, boolean isBar, Box box, CardSlots slots) {
+  private void drawEntries(List<Cell> whole, boolean isBar, Box box, CardSlots slots) {
+    double share = box.width() / whole.size();
+    var cells =
+        isBar || whole.stream().allMatch(it -> svg.fits(it.label(), 0.9 * share))
+            ? whole
+            : whole.stream().map(it -> it.labelled(svg.names().in(it.label()))).toList();
     boolean isStacked = isBar && cells.size() > 1;
     double plus = Math.max(svg.smallest(), 0.3 * box.height());
-    double share = box.width() / cells.size();
     // The entries add up to the value. The signs are left out if they would crowd the cells.
     boolean hasPlus =
         !isBar
@@ -110,7 +114,7 @@ record RowDrawing(Markup svg, double em) {
     double height = box.height();
     boolean hasLabel = !cell.label().isEmpty() && height >= LABELLED_ENTRY * entry.smallest();
     if (hasLabel) {
-      entry.write(cell.label(), "", x, box.y() + 0.26 * height, 0.45 * height, box.width());
+      entry.writeWhole(cell.label(), "", x, box.y() + 0.26 * height, 0.45 * height, box.width());
     }
     // A shortened number would be a wrong number.
     if (entry.fits(cell.figure(), box.width() + 2)) {
@@ -142,10 +146,12 @@ record RowDrawing(Markup svg, double em) {
   void drawNotes(List<Row> notes, Box box) {
     double step = Math.min(1.7 * em, box.height() / Math.max(1, notes.size()));
     double y = box.y();
-    for (var note : notes) {
+    for (var whole : notes) {
+      boolean fits =
+          svg.smallest() * (ems(whole.cells()) + Markup.ems(whole.label())) <= box.width();
+      var note = fits ? whole : whole.map(svg.names()::in);
       var cells = note.cells();
-      double wanted =
-          cells.size() * cells.stream().mapToDouble(it -> Markup.ems(it.text())).max().orElse(0);
+      double wanted = ems(cells);
       double share = wanted / Math.max(1, wanted + Markup.ems(note.label()));
       double room = Math.min((wanted + 0.4 * cells.size()) * em, share * box.width());
       var style = note.kind() == Kind.WARNING ? "note warning" : "note";
@@ -155,6 +161,10 @@ record RowDrawing(Markup svg, double em) {
     }
   }
 
+  private static double ems(List<Cell> vector) {
+    return vector.size() * vector.stream().mapToDouble(it -> Markup.ems(it.text())).max().orElse(0);
+  }
+
   /// A version vector has a cell for each replica, with its name and number on one line.
   private void drawVector(List<Cell> cells, Box box) {
     double step = box.width() / Math.max(1, cells.size());
@@ -162,14 +172,12 @@ record RowDrawing(Markup svg, double em) {
     for (var cell : cells) {
       var place = new Box(x + 1, box.y(), step - 2, box.height());
       var middle = place.center();
-      var number = ":" + cell.figure();
-      var text = svg.shortened(cell.label(), step - svg.smallest() * Markup.ems(number)) + number;
       svg.group(
           style(cell),
           cell.colour(),
           entry -> {
             entry.rectangle("", place, 4);
-            entry.write(text, "", middle.x(), middle.y(), 0.85 * em, step);
+            entry.writeWhole(cell.text(), "", middle.x(), middle.y(), 0.85 * em, step);
           });
       x += step;
     }

@@ -3,6 +3,7 @@ package hearsay.ui.export.picture;
 import static hearsay.base.contract.Contract.require;
 
 import hearsay.base.file.AtomicFile;
+import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.file.Recording;
 import hearsay.ui.draw.PixelLayer;
@@ -162,7 +163,8 @@ public final class PictureExport {
 
   /// Whether the cards are too small for one of the names that a story gave to the nodes.
   private static boolean abbreviatesNames(Recording recording, View view, Options options) {
-    if (recording.journal().latest().environment().names() == null) {
+    var end = recording.journal().latest();
+    if (end.names().isEmpty()) {
       return false;
     }
     var root = OffscreenGraph.still(recording, view, options).getRoot();
@@ -172,7 +174,11 @@ public final class PictureExport {
             .filter(Node::isVisible)
             .map(name -> name instanceof ShapedText it ? it.text() : ((Labeled) name).getText())
             .toList();
-    return shown.isEmpty() || shown.stream().anyMatch(name -> name.contains("…"));
+    var names = end.shortNames();
+    return shown.isEmpty()
+        || end.names().list().stream()
+            .map(ProcessNames::displayed)
+            .anyMatch(it -> !names.in(it).equals(it) && shown.contains(names.in(it)));
   }
 
   private static Image image(Scene scene, double scale) {

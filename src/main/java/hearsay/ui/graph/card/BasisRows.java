@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.base.text.ShortNames;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Mark;
@@ -47,7 +48,9 @@ final class BasisRows extends Pane {
     getChildren().addAll(entries, texts);
   }
 
-  void show(List<Row> rows, Box box, double em) {
+  void show(List<Row> whole, ShortNames names, Box box, double em) {
+    var brief = whole.stream().map(it -> it.map(names::in)).toList();
+    var rows = brief.equals(whole) || fit(whole, box.width() / em) ? whole : brief;
     var look = new Look(rows, box, em);
     if (look.equals(shown)) {
       return;
@@ -104,6 +107,11 @@ final class BasisRows extends Pane {
       var x = box.width() - size * (PADDING + FittedText.ems(cell.figure(), true));
       figure.show(cell.figure(), true, x, middle, size, box.width());
     }
+  }
+
+  private static boolean fit(List<Row> rows, double ems) {
+    var texts = rows.stream().mapToDouble(it -> FittedText.ems(it.label(), false));
+    return MIN_SCALE * Math.max(widest(rows, Detail.BRIEF_TEXT), texts.max().orElse(0)) <= ems;
   }
 
   private static String text(Row row, Detail detail) {

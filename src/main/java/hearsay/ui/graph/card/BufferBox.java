@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
@@ -34,7 +35,7 @@ final class BufferBox extends Pane {
     Tooltips.install(this, () -> STATE.get("buffer.tip"));
   }
 
-  void show(CardContent content, CardMetrics card) {
+  void show(CardContent content, ShortNames names, CardMetrics card) {
     em = card.em();
     line = Math.rint(CardMetrics.BUFFER_LINE_EMS * em);
     var width = Math.floor(card.width() - 2 * MARGIN * em);
@@ -57,24 +58,28 @@ final class BufferBox extends Pane {
         .add(
             rightAligned(
                 vector.content(), true, width, 1.1 * em, hasWord ? width - wordWidth : width));
-    fill(content, lines, width);
+    fill(content, names, lines, width);
   }
 
   /// Lists the operations. A free line has the note, and the last row counts those left out.
-  private void fill(CardContent content, int lines, double width) {
+  private void fill(CardContent content, ShortNames names, int lines, double width) {
     var operations = content.rows(Kind.BUFFERED);
     var total = content.buffered();
     var listed = total <= lines ? total : Math.max(1, lines - 1);
     var more = total > listed ? STATE.get("buffer.more", total - listed) : "";
     for (var i = 0; i < listed; i++) {
       var suffix = i == listed - 1 ? more : "";
-      var row = row(operations.get(i), suffix, width - 4);
+      var row =
+          row(
+              operations.get(i).map(it -> FittedText.fitting(it, names, 0.4 * width / em)),
+              suffix,
+              width - 4);
       row.relocate(2, (i + 1) * line + 2);
       getChildren().add(row);
     }
     if (listed < lines) {
       var middle = (listed + lines + 2) * line / 2 + 1;
-      var note = content.rows(Kind.TEXT).getLast().label();
+      var note = FittedText.fitting(content.rows(Kind.TEXT).getLast().label(), names, width / em);
       var text = new FittedText(note, false, 0, middle, 0.95 * em, width - 2 * PADDING * em);
       text.setLayoutX(Math.rint((width - text.width()) / 2));
       addNote(text);

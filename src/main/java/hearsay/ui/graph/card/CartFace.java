@@ -125,14 +125,14 @@ final class CartFace implements CardFace {
     }
     header.resizeRelocate(head.x(), head.y(), head.width(), head.height());
     var maxNotes = isSmall ? (hasSiblings ? 2 : 1) : CardContent.MAX_NOTES;
-    basis.show(content.notes(maxNotes), foot, isSmall ? 0.9 * em : em);
+    basis.show(content.notes(maxNotes), model.shortNames(), foot, isSmall ? 0.9 * em : em);
     printed.resizeRelocate(foot.x(), foot.y(), foot.width(), foot.height());
-    printed.show(content, foot.width(), foot.height(), em);
+    printed.show(model, foot.width(), foot.height(), em);
     var step = (inner.width() + gap) / tiles.size();
     var top = head.bottom() + gap;
     for (var i = 0; i < tiles.size(); i++) {
       var box = new Box(inner.x() + i * step, top, step - gap, foot.y() - gap - top).snapped();
-      tiles.get(i).show(cart.slots().get(i), box, em, model.isReadOnly());
+      tiles.get(i).show(cart.slots().get(i), model.shortNames(), box, em, model.isReadOnly());
     }
   }
 }

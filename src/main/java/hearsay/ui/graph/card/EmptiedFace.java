@@ -35,6 +35,7 @@ final class EmptiedFace implements CardFace {
   EmptiedFace(NodeCommands nodes, String node, String title, CardMetrics metrics) {
     name.setId("name-" + node);
     name.setMinWidth(Region.USE_PREF_SIZE);
+    state.visibleProperty().bind(state.textTruncatedProperty().not()); // beside a long name
     emptied.setId("emptied-" + node);
     recovery.setId("disk-" + node);
     recovery.setWrapText(true);

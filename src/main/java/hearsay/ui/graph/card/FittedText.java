@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.base.text.ShortNames;
 import hearsay.ui.draw.ShapedText;
 import hearsay.ui.draw.TextLines;
 import javafx.beans.property.ObjectProperty;
@@ -15,6 +16,9 @@ final class FittedText extends ShapedText {
 
   /// The distance from the middle of a line to its baseline, in em.
   private static final double BASELINE = 0.36;
+
+  /// The factor by which a name may shrink before its short form replaces it.
+  private static final double MIN_SCALE = 0.75;
 
   private final ObjectProperty<Font> fitted = new SimpleObjectProperty<>(Font.getDefault());
 
@@ -42,6 +46,12 @@ final class FittedText extends ShapedText {
     show(text);
     setLayoutX(Math.rint(x));
     setLayoutY(Math.rint(middle + BASELINE * pixels));
+  }
+
+  /// Returns a text that would hardly shrink in `room` em as it is, and any other with short names.
+  static String fitting(String text, ShortNames names, double room) {
+    var brief = names.in(text);
+    return brief.equals(text) || MIN_SCALE * ems(text, true) > room ? brief : text;
   }
 
   private static Font font(boolean isBold, double size) {

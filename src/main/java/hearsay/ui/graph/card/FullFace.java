@@ -9,7 +9,6 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
-import hearsay.ui.graph.model.CardTitles;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.NodeCommands;
 import hearsay.ui.model.command.OperationCommands;
@@ -32,6 +31,8 @@ final class FullFace implements CardFace {
 
   /// The fraction of the card's width available for the name, assuming a font size of 1 em.
   private static final double NAME_FRACTION = 0.7;
+
+  private static final int MIN_NAME_CHARACTERS = 5;
 
   private static final int SHORT_VERSION = 3;
 
@@ -142,7 +143,7 @@ final class FullFace implements CardFace {
     // Only the names of external nodes are set in the smaller font.
     var room = maxNameLength(metrics) - (model.isExternal() ? 0 : 1);
     var beside = model.isExternal() ? "" : model.version();
-    name.show(model, metrics, Math.max(CardTitles.MIN_WIDTH, room - beside.length()));
+    name.show(model, metrics, Math.max(MIN_NAME_CHARACTERS, room - beside.length()));
     state.setText(model.statusText());
     // A long value takes priority, since the dashed border also marks the node as external.
     Visibility.set(state, !model.isExternal() || model.value().length() < 2);
@@ -163,7 +164,7 @@ final class FullFace implements CardFace {
           case DENSE -> 1.95;
         };
     entries.show(
-        model.content(),
+        model,
         Math.floor(metrics.width() - metrics.em()),
         Math.rint(rowEm * metrics.em()),
         metrics.em());

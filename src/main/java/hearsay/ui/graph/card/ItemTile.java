@@ -32,9 +32,8 @@ final class ItemTile extends Pane {
   private static final double MAX_BUTTON = 1.35;
   private static final double INSET = 0.14;
 
-  private static final int DOT_CHARACTERS = 9;
-
-  private record Look(CartContent.Slot slot, double width, double height, double em) {}
+  private record Look(
+      CartContent.Slot slot, ShortNames names, double width, double height, double em) {}
 
   private final String title;
   private final OperationButton add;
@@ -55,7 +54,7 @@ final class ItemTile extends Pane {
     setManaged(false);
   }
 
-  void show(CartContent.Slot slot, Box box, double em, boolean isReadOnly) {
+  void show(CartContent.Slot slot, ShortNames names, Box box, double em, boolean isReadOnly) {
     resizeRelocate(box.x(), box.y(), box.width(), box.height());
     if (remove.isFocused() && !slot.isInCart()) {
       add.requestFocus();
@@ -63,7 +62,7 @@ final class ItemTile extends Pane {
     remove.setVisible(slot.isRemovable());
     add.setDisable(isReadOnly);
     remove.setDisable(isReadOnly);
-    var look = new Look(slot, box.width(), box.height(), em);
+    var look = new Look(slot, names, box.width(), box.height(), em);
     if (look.equals(shown)) {
       return;
     }
@@ -89,7 +88,8 @@ final class ItemTile extends Pane {
       left -= size + 1;
       remove.resizeRelocate(left, top, size, size);
     }
-    showContent(slot, new Box(inset, inset, left - 1.5 * inset, box.height() - 2 * inset), em);
+    showContent(
+        slot, names, new Box(inset, inset, left - 1.5 * inset, box.height() - 2 * inset), em);
   }
 
   /// Handles a click beside the buttons, which adds a missing item and removes a present one.
@@ -101,7 +101,7 @@ final class ItemTile extends Pane {
 
   /// Stacks the picture, the caption and the dots. If there is too little room, the caption goes
   /// first, and an ellipsis stands for dots that do not fit.
-  private void showContent(CartContent.Slot slot, Box box, double em) {
+  private void showContent(CartContent.Slot slot, ShortNames names, Box box, double em) {
     var isPlain = slot.anomaly() == Anomaly.NONE;
     var hasPicture = slot.isInCart() || !isPlain;
     var line = LINE * em;
@@ -127,7 +127,7 @@ final class ItemTile extends Pane {
     }
     for (var i = 0; i < dotLines; i++) {
       var text =
-          ShortNames.withoutMiddle(dots.get(i).figure(), DOT_CHARACTERS)
+          FittedText.fitting(dots.get(i).figure(), names, box.width() / line)
               + (i == dotLines - 1 && dots.size() > dotLines ? "…" : "");
       showLine(
           views.next(), text, true, new Box(box.x(), y + i * line, box.width(), line), dots.get(i));

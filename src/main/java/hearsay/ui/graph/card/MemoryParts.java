@@ -34,9 +34,11 @@ final class MemoryParts {
     HBox.setHgrow(numbers, Priority.ALWAYS);
   }
 
-  /// Writes "memory" after the name, with which a header begins.
+  /// Writes "memory" after the name, if that leaves room.
   static void label(HBox header) {
-    header.getChildren().add(1, Styles.styled(new Label(NODE.get("memory")), "memory"));
+    var word = Styles.styled(new Label(NODE.get("memory")), "memory");
+    word.visibleProperty().bind(word.textTruncatedProperty().not());
+    header.getChildren().add(1, word);
   }
 
   private static VBox column(ValueLabel number, Label name) {

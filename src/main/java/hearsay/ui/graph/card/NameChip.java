@@ -1,13 +1,12 @@
 package hearsay.ui.graph.card;
 
-import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.style.Styles;
 import javafx.scene.control.Label;
 
-/// The name on a card. A story's name shrinks to fit, and is abbreviated only if it would then be
+/// The name on a card. It shrinks to fit, and has its short form only if it would then be
 /// illegible. JavaFX thread only.
 final class NameChip extends Label {
   static final double CHARACTER_EM = 0.6;
@@ -21,14 +20,10 @@ final class NameChip extends Label {
 
   /// @param characters the room, in characters of average width
   void show(CardModel model, CardMetrics metrics, int characters) {
-    if (model.isExternal() || model.lifecycle() == Lifecycle.TRACED) {
-      setText(model.shortTitle(characters));
-      return;
-    }
     var usual = usualEms(metrics) * metrics.em();
     var width = characters * CHARACTER_EM * usual;
     var fitsWhole = width / FittedText.ems(model.title(), true) >= Math.min(usual, MIN_SIZE);
-    setText(fitsWhole ? model.title() : model.shortTitle(characters));
+    setText(fitsWhole ? model.title() : model.shortNames().in(model.title()));
     var size = width / FittedText.ems(getText(), true);
     setStyle(size < usual ? Styles.fontSize(Math.floor(size)) : "");
   }

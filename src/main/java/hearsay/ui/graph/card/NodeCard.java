@@ -294,7 +294,7 @@ public final class NodeCard extends Region {
         buffer = new BufferBox(name);
         getChildren().addFirst(buffer);
       }
-      buffer.show(content, size);
+      buffer.show(content, next.shortNames(), size);
     }
   }
 

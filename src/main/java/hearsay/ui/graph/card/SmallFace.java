@@ -85,10 +85,7 @@ final class SmallFace implements CardFace {
     version.setText(model.version());
     version.setMinWidth(versionWidth);
     entries.show(
-        model.content(),
-        Math.floor(metrics.width() - 0.7 * em - versionWidth),
-        Math.rint(1.75 * em),
-        em);
+        model, Math.floor(metrics.width() - 0.7 * em - versionWidth), Math.rint(1.75 * em), em);
     Visibility.set(entries, model.content().state().isPresent());
     value.show(model.value());
     for (var button : List.of(minus, plus)) {

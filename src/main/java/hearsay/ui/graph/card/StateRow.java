@@ -9,7 +9,7 @@ import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.model.CardContent;
+import hearsay.ui.graph.model.CardModel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -42,15 +42,11 @@ final class StateRow extends Pane {
   /// The most by which a cell is wider than its texts need, as a fraction of the row's height.
   private static final double MAX_SPARE = 0.4;
 
-  /// The range of a label's length, in characters.
-  private static final int MIN_LABEL = 4;
-
-  private static final int MAX_LABEL = 12;
-
   private static final Row NO_ENTRIES = new Row(Kind.ENTRIES, "", "", List.of());
 
   private final String node;
   private @Nullable Row shown;
+  private List<String> shownLabels = List.of();
   private @Nullable StateBox printed;
   private final StringProperty printedTip = new SimpleStringProperty("");
 
@@ -82,7 +78,8 @@ final class StateRow extends Pane {
         : STATE.get("progress.tip");
   }
 
-  void show(CardContent content, double width, double height, double em) {
+  void show(CardModel model, double width, double height, double em) {
+    var content = model.content();
     var state = content.state().orElse(NO_ENTRIES);
     printedTip.set(state.kind() == Kind.PRINTED ? StateBox.tip(state) : "");
     if (state.kind() != Kind.PRINTED) {
@@ -90,7 +87,7 @@ final class StateRow extends Pane {
         getChildren().clear();
         printed = null;
       }
-      show(state, width, height);
+      show(state, fittingLabels(state.cells(), model.shortNames(), width / height), width, height);
       return;
     }
     if (printed == null) {
@@ -102,14 +99,17 @@ final class StateRow extends Pane {
     printed.show(state, content.differsAt(), new Box(0, 0, width, height), em);
   }
 
-  private void show(Row state, double width, double height) {
-    if (state.equals(shown) && width == getPrefWidth() && height == getPrefHeight()) {
+  private void show(Row state, List<String> labels, double width, double height) {
+    if (state.equals(shown)
+        && labels.equals(shownLabels)
+        && width == getPrefWidth()
+        && height == getPrefHeight()) {
       return;
     }
     shown = state;
+    shownLabels = labels;
     setPrefSize(width, height);
     var cells = state.cells();
-    var labels = fittingLabels(cells, width / height);
     var needed = new double[cells.size()];
     Arrays.setAll(needed, i -> height * StateCell.aspect(labels.get(i), cells.get(i).figure()));
     var total = Arrays.stream(needed).sum();
@@ -137,36 +137,14 @@ final class StateRow extends Pane {
     }
   }
 
-  /// Returns the longest labels that leave the figures legible in a row of this aspect ratio.
-  private static List<String> fittingLabels(List<Cell> cells, double aspect) {
-    var whole =
-        cells.stream().map(cell -> cell.label().replace(Direction.LEFT_TO_RIGHT, "")).toList();
-    if (whole.stream().allMatch(label -> label.length() <= MIN_LABEL)) {
-      return whole;
-    }
-    for (var length = MAX_LABEL; ; length--) {
-      var labels = shortened(whole, length);
-      var needed =
-          IntStream.range(0, cells.size())
-              .mapToDouble(i -> StateCell.aspect(labels.get(i), cells.get(i).figure()) + GAP)
-              .sum();
-      if (length == MIN_LABEL || MIN_PLUS_SCALE * needed <= aspect) {
-        return labels;
-      }
-    }
-  }
-
-  /// A word is best known by its start, but a number or a prime at the end must stay.
-  private static List<String> shortened(List<String> labels, int length) {
-    var shortened =
-        ShortNames.of(
-            labels,
-            length,
-            name ->
-                name.chars().allMatch(Character::isLetter)
-                    ? name.substring(0, length - 1) + "."
-                    : ShortNames.withoutMiddle(name, length));
-    return labels.stream().map(label -> shortened.getOrDefault(label, label)).toList();
+  /// Returns the whole names if they leave the figures legible in a row of this aspect ratio.
+  private static List<String> fittingLabels(List<Cell> cells, ShortNames names, double aspect) {
+    var needed = cells.stream().mapToDouble(it -> StateCell.aspect(it.label(), it.figure()) + GAP);
+    boolean hasRoom = MIN_PLUS_SCALE * needed.sum() <= aspect;
+    return cells.stream()
+        .map(cell -> cell.label().replace(Direction.LEFT_TO_RIGHT, ""))
+        .map(label -> hasRoom ? label : names.in(label))
+        .toList();
   }
 
   private void setCellCount(int count) {

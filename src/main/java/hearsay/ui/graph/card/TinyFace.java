@@ -5,7 +5,6 @@ import hearsay.journal.snapshot.NodeSnapshot.Lifecycle;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
-import hearsay.ui.graph.model.CardTitles;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.List;
@@ -92,8 +91,10 @@ final class TinyFace implements CardFace {
     }
     var line = shape.header();
     double middle = line.center().y();
-    var title = (model.shortTitle(CardTitles.MIN_WIDTH) + " " + model.content().letter()).strip();
-    name.show(title, true, line.x(), middle, NAME_FONT * shape.side(), line.width());
+    double size = NAME_FONT * shape.side();
+    var whole = (model.title() + " " + model.content().letter()).strip();
+    var title = FittedText.fitting(whole, model.shortNames(), line.width() / size);
+    name.show(title, true, line.x(), middle, size, line.width());
     double room = line.width() - name.width() - 2;
     if (!model.version().isEmpty()
         && room >= CardMetrics.SMALLEST_VALUE * FittedText.ems(model.version(), false)) {

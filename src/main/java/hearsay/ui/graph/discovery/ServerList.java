@@ -86,7 +86,7 @@ public final class ServerList {
         entries.addAll(entryOf(Objects.requireNonNull(now.nodes().get(name)), wallMillis));
       }
     }
-    return new ServerPanel(server, entries);
+    return new ServerPanel(server, entries, now.shortNames());
   }
 
   /// Only the embedded server's lifetime of an entry is known, so only its entries expire here.

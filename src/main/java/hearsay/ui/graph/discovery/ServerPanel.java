@@ -1,5 +1,6 @@
 package hearsay.ui.graph.discovery;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Draws the discovery server with a column for each entry of its list.
-record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
+record ServerPanel(ServerModel server, List<Entry> entries, ShortNames names) implements Panel {
   private static final Texts TEXTS = Texts.of(ServerPanel.class);
 
   /// The most entries that are drawn. The newest nodes are last, so the first ones give way.
@@ -83,13 +84,19 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
   @Override
   public void paint(Surface surface, Box box, Palette palette, double smallest) {
     double em = em(box);
-    var drawing = new Drawing(surface, palette, Math.max(em, smallest), smallest, em < smallest);
+    var drawing =
+        new Drawing(surface, palette, names, Math.max(em, smallest), smallest, em < smallest);
     surface.named(this::text, () -> drawing.paint(this, box));
   }
 
   /// @param isLow whether the entries have a single line
   private record Drawing(
-      Surface surface, Palette palette, double em, double smallest, boolean isLow) {
+      Surface surface,
+      Palette palette,
+      ShortNames names,
+      double em,
+      double smallest,
+      boolean isLow) {
     void paint(ServerPanel panel, Box box) {
       var server = panel.server();
       boolean isUp = server.isAnswering();
@@ -139,7 +146,7 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
     /// Draws the name, the port, the age, and a bar of the time left. A line has the name and the
     /// age.
     private void entry(Entry entry, Box column) {
-      double named = FittedLine.of(entry.name(), em, column.width() - em, smallest).width();
+      double named = FittedLine.of(entry.name(), names, em, column.width() - em, smallest).width();
       var chip =
           new Box(column.x(), column.y(), isLow ? named + 0.5 * em : column.width(), 1.2 * em);
       box(chip, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
@@ -175,7 +182,7 @@ record ServerPanel(ServerModel server, List<Entry> entries) implements Panel {
     }
 
     private void middle(String text, Box box, double ems, int argb) {
-      var line = FittedLine.of(text, ems * em, box.width(), smallest);
+      var line = FittedLine.of(text, names, ems * em, box.width(), smallest);
       var at = box.center();
       line.draw(surface, at.x(), at.y() + 0.36 * line.size(), Anchor.MIDDLE, true, argb);
     }

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
@@ -33,7 +34,7 @@ public record MessageContent(List<Cell> cells, Form form) {
   private static final Texts CART = Texts.of(MessageContent.class, "cart");
 
   // A badge must fit on a link. The inspector shows what is left out.
-  private static final int MAX_LABEL_LENGTH = 7;
+  private static final int MAX_NAME_LENGTH = 7;
   private static final int MAX_PRINTED_LENGTH = 16;
   private static final int MAX_OPERATIONS = 3;
   private static final int MAX_SIBLINGS = 2;
@@ -49,6 +50,12 @@ public record MessageContent(List<Cell> cells, Form form) {
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row
   ///   fits, a state shows only its value.
   public static MessageContent of(Message message, Replicas replicas, int maxCells) {
+    var whole = withWholeNames(message, replicas, maxCells);
+    var cells = whole.cells.stream().map(it -> shortened(it, replicas.shortNames())).toList();
+    return new MessageContent(cells, whole.form);
+  }
+
+  private static MessageContent withWholeNames(Message message, Replicas replicas, int maxCells) {
     var pair = LostUpdates.carried(message);
     if (pair != null) {
       return new MessageContent(List.of(SlotComparison.cell(pair)), Form.GRID);
@@ -65,8 +72,7 @@ public record MessageContent(List<Cell> cells, Form form) {
     }
     var cells = description.rows().stream().flatMap(row -> row.cells().stream()).toList();
     var isBar = cells.size() > maxCells && cells.stream().allMatch(it -> it.replica() != null);
-    return new MessageContent(
-        cells.stream().map(MessageContent::shortened).toList(), isBar ? Form.BAR : Form.GRID);
+    return new MessageContent(cells, isBar ? Form.BAR : Form.GRID);
   }
 
   /// Returns the name of a message's type, as the protocol has it in every language.
@@ -155,14 +161,9 @@ public record MessageContent(List<Cell> cells, Form form) {
     return new Cell(text, "", Cell.NEUTRAL, 1);
   }
 
-  /// Keeps both ends of a long name, because names often differ only in a suffix.
-  static Cell shortened(Cell cell) {
-    var points = cell.label().codePoints().toArray();
-    if (cell.replica() == null || points.length <= MAX_LABEL_LENGTH) {
-      return cell;
-    }
-    var half = MAX_LABEL_LENGTH / 2;
-    var label = new String(points, 0, half) + "…" + new String(points, points.length - half, half);
-    return new Cell(label, cell.figure(), cell.colour(), cell.updates());
+  static Cell shortened(Cell cell, ShortNames names) {
+    var label = names.in(cell.label(), MAX_NAME_LENGTH);
+    var figure = names.in(cell.figure(), MAX_NAME_LENGTH);
+    return new Cell(label, figure, cell.colour(), cell.updates(), cell.replica(), cell.marks());
   }
 }

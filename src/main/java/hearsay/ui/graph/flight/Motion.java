@@ -223,7 +223,7 @@ public final class Motion {
   /// The size that both numbers of a comparison fit into.
   private Box tile(int index) {
     var comparison = token.comparisons().get(index);
-    var held = badges.tileBounds(MessageContent.shortened(comparison.held()));
+    var held = badges.tileBounds(MessageContent.shortened(comparison.held(), token.names()));
     var offered = badges.cells(token.content(), body).get(index);
     return new Box(0, 0, Math.max(held.width(), offered.width()), offered.height());
   }
@@ -295,7 +295,7 @@ public final class Motion {
     return (surface, at) ->
         badges.paintTile(
             surface,
-            MessageContent.shortened(cell),
+            MessageContent.shortened(cell, token.names()),
             isFilled,
             Box.around(at, size.width(), size.height()));
   }

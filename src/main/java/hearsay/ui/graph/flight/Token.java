@@ -1,5 +1,6 @@
 package hearsay.ui.graph.flight;
 
+import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Description.Cell;
@@ -34,7 +35,8 @@ public record Token(
     String words,
     String replaced,
     boolean hasSigns,
-    boolean isCrowded) {
+    boolean isCrowded,
+    ShortNames names) {
   /// The most entries that a badge lists between small cards, where links are short.
   private static final int MAX_SMALL_CELLS = 3;
 
@@ -47,9 +49,10 @@ public record Token(
       CardSize size,
       boolean isNamed,
       Set<Concealed> concealed) {
+    var names = replicas.shortNames();
     if (concealed.contains(Concealed.STATE)) {
       var words = landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "";
-      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", false, false);
+      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", false, false, names);
     }
     var message = landing.message();
     var isQuorum = message.kind().isQuorum();
@@ -64,7 +67,9 @@ public record Token(
       title = isQuorum && !isNamed ? text(content.cells().getFirst()) : title;
       content =
           new MessageContent(
-              comparisons.stream().map(it -> MessageContent.shortened(it.offered())).toList(),
+              comparisons.stream()
+                  .map(it -> MessageContent.shortened(it.offered(), names))
+                  .toList(),
               MessageContent.Form.GRID);
     }
     var hasWords = comparisons.isEmpty() && (!isQuorum || landing.outcome() == Outcome.TAKEN);
@@ -78,7 +83,8 @@ public record Token(
         hasWords || landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "",
         isReplacing ? NodeNames.signed(landing.replaced()) : "",
         landing.end() != null || !concealed.contains(Concealed.CONCLUSIONS),
-        false);
+        false,
+        names);
   }
 
   private static String text(Cell cell) {
@@ -88,7 +94,8 @@ public record Token(
   /// Returns this token under the name by which it has waited for the user.
   public Token waitedAs(String name) {
     var both = (name + " " + title).strip();
-    return new Token(landing, both, content, comparisons, words, replaced, hasSigns, isCrowded);
+    return new Token(
+        landing, both, content, comparisons, words, replaced, hasSigns, isCrowded, names);
   }
 
   /// Returns this token as it is drawn together with the other messages of a moment.
@@ -100,7 +107,8 @@ public record Token(
             .filter(it -> it.link().to().equals(receiver()) && it.outcome() != Outcome.LOST)
             .filter(it -> !own.waits() && Math.abs(it.flight().dueNanos() - own.dueNanos()) < reach)
             .anyMatch(it -> !slots(it).equals(slots(landing)));
-    return new Token(landing, title, content, comparisons, words, replaced, hasSigns, isShared);
+    return new Token(
+        landing, title, content, comparisons, words, replaced, hasSigns, isShared, names);
   }
 
   private static Set<ActorId> slots(Landing landing) {

@@ -138,7 +138,7 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     } else if (!value.isEmpty()) {
       surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
     }
-    FittedLine.of(heading.name(), NAME_EMS * em, rest, smallest)
+    FittedLine.of(heading.name(), picture.names(), NAME_EMS * em, rest, smallest)
         .draw(surface, left, y, Anchor.START, true, palette.ink());
     for (var note : heading.notes()) {
       y += Island.NOTE_EMS * em;
@@ -148,7 +148,7 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
               ? note.text()
               : note.brief();
       var colour = note.isWarning() ? palette.cutText() : palette.ink();
-      FittedLine.of(text, em, line, smallest)
+      FittedLine.of(text, picture.names(), em, line, smallest)
           .draw(surface, left, y, Anchor.START, note.isWarning(), colour);
     }
   }
@@ -253,7 +253,7 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     var size = Math.max(least, largest);
     // Cards may stand side by side, whereas the names above tiny cards are far apart.
     var room = card.width() == card.height() ? Double.MAX_VALUE : card.width() - least / 2;
-    var name = FittedLine.of(tinted.name(), size, room, least);
+    var name = FittedLine.of(tinted.name(), picture.names(), size, room, least);
     var height = 1.4 * name.size();
     var at = new Point(card.center().x(), card.y() - 0.7 * tintMargin(card) - height / 2);
     fill(surface, Box.around(at, name.width() + 0.7 * height, height), height / 2, palette.ink());

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.group;
 
+import hearsay.base.text.ShortNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.text.SideNames;
@@ -22,8 +23,10 @@ import java.util.stream.Stream;
 ///
 /// @param cuts the number of cut links between the islands
 /// @param isOneWay whether any of those links is open in the other direction
-public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts, boolean isOneWay) {
-  public static final SidesPicture NONE = new SidesPicture(List.of(), List.of(), 0, false);
+public record SidesPicture(
+    List<Labelled> islands, List<Tinted> cards, int cuts, boolean isOneWay, ShortNames names) {
+  public static final SidesPicture NONE =
+      new SidesPicture(List.of(), List.of(), 0, false, ShortNames.NONE);
 
   /// The size of the mark that heals the cuts, in the em of the islands.
   private static final double MARK_EMS = 1.9;
@@ -49,7 +52,9 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
   public static SidesPicture of(ShownSides sides, CardPlan plan, LinkFrame links, Lag lag) {
     var isApart = sides.list().size() > 1;
     if (plan.islands().isEmpty()) {
-      return isApart ? new SidesPicture(List.of(), tinted(sides, plan), 0, false) : NONE;
+      return isApart
+          ? new SidesPicture(List.of(), tinted(sides, plan), 0, false, sides.origin().shortNames())
+          : NONE;
     }
     var headings = isApart ? SideHeading.ofSides(sides, lag) : Map.<Integer, SideHeading>of();
     var islands = new ArrayList<Labelled>();
@@ -64,7 +69,8 @@ public record SidesPicture(List<Labelled> islands, List<Tinted> cards, int cuts,
         links.lines().stream()
             .filter(LinkLine::isOneWay)
             .anyMatch(it -> links.gap().contains(it.pair()));
-    return new SidesPicture(islands, List.of(), links.gap().size(), isOneWay);
+    return new SidesPicture(
+        islands, List.of(), links.gap().size(), isOneWay, sides.origin().shortNames());
   }
 
   private static List<Tinted> tinted(ShownSides sides, CardPlan plan) {

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.inside;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// on the socket, stands apart beside or below the title. The panel draws its own frame.
 ///
 /// @param title names the message, or says why there are no bytes
-public record BytesPanel(String title, @Nullable MessageBytes bytes) implements Panel {
+public record BytesPanel(String title, @Nullable MessageBytes bytes, ShortNames names)
+    implements Panel {
   private static final Texts BYTES = Texts.of(BytesPanel.class, "bytes");
 
   /// The font size of the title, as a share of the panel's height and at most of its width.
@@ -57,7 +59,7 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes) implements 
       hint.draw(surface, at.x(), at.y() + hint.size() / 3, Anchor.MIDDLE, false, palette.muted());
       return;
     }
-    var name = FittedLine.of(title, em, (isHigh ? 1 : 0.68) * width, smallest);
+    var name = FittedLine.of(title, names, em, (isHigh ? 1 : 0.68) * width, smallest);
     var baseline = box.y() + 1.3 * em;
     name.draw(surface, left, baseline, Anchor.START, true, palette.ink());
     if (isHigh) {

@@ -3,6 +3,7 @@ package hearsay.ui.graph.inside;
 import static hearsay.ui.graph.inside.NodeCanvas.FONT;
 import static hearsay.ui.graph.inside.NodeDisk.NODE;
 
+import hearsay.base.text.ShortNames;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
@@ -14,7 +15,8 @@ import java.util.List;
 /// Draws the row of a [NodeDisk]: the number of older records, the latest that fit, and the note.
 ///
 /// @param right the width of the row, in the em of the canvas
-record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk disk) {
+record LogPainter(
+    NodeCanvas canvas, double right, Palette palette, NodeDisk disk, ShortNames names) {
   static final double HEIGHT = 2.15;
 
   private static final double GAP = 0.2;
@@ -23,6 +25,13 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
   private static final double LABEL_Y = 1.62;
   private static final double LABEL_FONT = 0.75;
   private static final double SNAPSHOT_FONT = 0.68;
+
+  /// Whether there is room for all cells and the note.
+  boolean fits() {
+    double left = right - disk.cells().stream().mapToDouble(it -> width(it) + GAP).sum();
+    return left >= countWidth(disk.older())
+        && disk.note().stream().allMatch(it -> canvas.fitsWell(it, left));
+  }
 
   void paint() {
     double x = cells();
@@ -41,12 +50,13 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
   /// Half a note could say the opposite, so one that is too wide is left out. Only the first line
   /// of a warning stands alone, and is broken in two.
   private List<String> note(double width, boolean isWarning) {
-    if (disk.note().stream().allMatch(line -> canvas.fits(line, width))) {
-      return disk.note();
+    var lines = disk.note().stream().map(names::in).toList();
+    if (lines.stream().allMatch(line -> canvas.fits(line, width))) {
+      return lines;
     } else if (!isWarning) {
       return List.of();
     }
-    var line = disk.note().getFirst();
+    var line = lines.getFirst();
     int at = line.length();
     while (at > 0 && !canvas.fits(line.substring(0, at), width)) {
       at = Math.max(0, line.lastIndexOf(' ', at - 1));
@@ -101,7 +111,7 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
 
   private double width(Part part) {
     double figure = canvas.width(part.figure(), FIGURE_FONT);
-    return Math.max(1.4, Math.max(figure, canvas.width(part.label(), LABEL_FONT))) + 0.3;
+    return Math.max(1.4, Math.max(figure, canvas.width(names.in(part.label()), LABEL_FONT))) + 0.3;
   }
 
   private static String whole(Cell snapshot) {
@@ -136,7 +146,7 @@ record LogPainter(NodeCanvas canvas, double right, Palette palette, NodeDisk dis
       boolean isPlain = isRead || isUnread || part.colour() == Part.PLAIN;
       int colour = isPlain ? quiet : palette.node(part.colour());
       canvas.centred(part.figure(), column, FIGURE_Y, FIGURE_FONT, true, isPlain ? ink : colour);
-      canvas.centred(part.label(), column, LABEL_Y, LABEL_FONT, true, colour);
+      canvas.centred(names.in(part.label()), column, LABEL_Y, LABEL_FONT, true, colour);
       x += column.width();
     }
   }

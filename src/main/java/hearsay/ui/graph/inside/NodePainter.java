@@ -3,6 +3,7 @@ package hearsay.ui.graph.inside;
 import static hearsay.ui.graph.inside.NodeCanvas.FONT;
 import static hearsay.ui.graph.inside.NodePanel.NODE;
 
+import hearsay.base.text.ShortNames;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
@@ -104,7 +105,7 @@ public final class NodePainter {
     var end = peers(panel, canvas, palette);
     timer(panel.timer(), end.y() == timerY ? end.x() + 2 * GAP : margin, canvas, palette);
     if (panel.disk() != null) {
-      disk(panel.disk(), canvas, palette);
+      disk(panel.disk(), panel.names(), canvas, palette);
     }
   }
 
@@ -116,14 +117,17 @@ public final class NodePainter {
       return new Point(canvas.text(panel.peersNote(), margin, y, end, true, palette.ink()), y);
     }
     var label = NODE.get("peers");
-    double chips = panel.peers().stream().mapToDouble(it -> width(it, canvas) + GAP).sum();
+    var names =
+        width(panel, ShortNames.NONE, canvas) <= end - margin ? ShortNames.NONE : panel.names();
+    double chips = width(panel, names, canvas);
     double x =
         canvas.width(label, FONT) > end - margin - chips && (isCompact || panel.morePeers() == 0)
             ? margin - GAP
             : canvas.text(label, margin, y, end, false, palette.muted());
     int left = panel.peers().size() + panel.morePeers();
     for (var peer : panel.peers()) {
-      double width = width(peer, canvas);
+      var name = names.in(peer.name());
+      double width = width(name, canvas);
       if (isCompact && y < timerY && x + GAP + width > end) {
         x = margin - GAP;
         y = timerY;
@@ -137,7 +141,7 @@ public final class NodePainter {
       boolean isLit = !peer.isSuspected();
       canvas.fill(chip, 0.3, isLit ? palette.node(peer.colour()) : palette.line());
       int colour = isLit ? palette.onNode() : palette.muted();
-      canvas.centred(peer.name(), chip, y, FONT, isLit, colour);
+      canvas.centred(name, chip, y, FONT, isLit, colour);
       x = chip.right();
       left--;
     }
@@ -146,8 +150,12 @@ public final class NodePainter {
         y);
   }
 
-  private static double width(NodePanel.Peer peer, NodeCanvas canvas) {
-    return canvas.width(peer.name(), FONT) + 0.5;
+  private static double width(NodePanel panel, ShortNames names, NodeCanvas canvas) {
+    return panel.peers().stream().mapToDouble(it -> width(names.in(it.name()), canvas) + GAP).sum();
+  }
+
+  private static double width(String peer, NodeCanvas canvas) {
+    return canvas.width(peer, FONT) + 0.5;
   }
 
   private void timer(NodeTimer timer, double x, NodeCanvas canvas, Palette palette) {
@@ -169,7 +177,7 @@ public final class NodePainter {
     canvas.text(text, start, timerY, end, false, colour);
   }
 
-  private void disk(NodeDisk disk, NodeCanvas canvas, Palette palette) {
+  private void disk(NodeDisk disk, ShortNames names, NodeCanvas canvas, Palette palette) {
     var frame = new Box(0, diskTop, right + margin, form.heightEms() - diskTop);
     boolean isLoud = disk.tone() == Tone.REPLAYING;
     canvas.fill(frame, 0.6, palette.diagramPartition());
@@ -208,7 +216,8 @@ public final class NodePainter {
     }
     double scale = isWide ? CELL_SCALE : 1;
     var row = canvas.at(x, frame.bottom() - 0.27 - scale * LogPainter.HEIGHT, scale);
-    new LogPainter(row, (right - x) / scale, palette, disk).paint();
+    var whole = new LogPainter(row, (right - x) / scale, palette, disk, ShortNames.NONE);
+    (whole.fits() ? whole : new LogPainter(row, whole.right(), palette, disk, names)).paint();
   }
 
   /// Returns the index of the space that divides a text most evenly, or its length if it has none.

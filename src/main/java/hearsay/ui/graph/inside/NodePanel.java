@@ -2,6 +2,7 @@ package hearsay.ui.graph.inside;
 
 import static java.util.stream.Collectors.joining;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -18,7 +19,12 @@ import org.jspecify.annotations.Nullable;
 /// @param peersNote what stands in place of the peers, such as "no peers yet"; else empty
 /// @param disk null for a node of another process or of a trace, whose inside is unknown
 public record NodePanel(
-    List<Peer> peers, int morePeers, String peersNote, NodeTimer timer, @Nullable NodeDisk disk)
+    List<Peer> peers,
+    int morePeers,
+    String peersNote,
+    NodeTimer timer,
+    @Nullable NodeDisk disk,
+    ShortNames names)
     implements Panel {
   static final Texts NODE = Texts.of(NodePanel.class, "node");
 

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.inside;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
@@ -50,12 +51,13 @@ public final class NodePanels {
       Journal journal, ClusterSnapshot now, String name, Time time, Set<Concealed> concealed) {
     var node = now.node(name).orElseThrow();
     if (node.isExternal() || node.isTraced()) {
-      return new NodePanel(List.of(), 0, "", NodeTimer.NONE, null);
+      return new NodePanel(List.of(), 0, "", NodeTimer.NONE, null, ShortNames.NONE);
     }
     var replay = replay(journal, now, name, time);
     if (replay.isPresent()) {
       var disk = replaying(replay.get(), now, time, concealed);
-      return new NodePanel(List.of(), 0, NODE.get("replaying"), NodeTimer.NONE, disk);
+      return new NodePanel(
+          List.of(), 0, NODE.get("replaying"), NodeTimer.NONE, disk, now.shortNames());
     }
     var disk =
         now.environment().isLogged() && !(node.isDown() && node.isErased())
@@ -71,7 +73,8 @@ public final class NodePanels {
         Math.max(0, peers.size() - MAX_PEERS),
         peers.isEmpty() && node.isRunning() ? none : "",
         NodeTimer.of(now, node, !peers.isEmpty(), time.clusterNanos()),
-        disk);
+        disk,
+        now.shortNames());
   }
 
   /// Returns a panel with its timer at a later time, which is much cheaper than a new panel.
@@ -79,7 +82,8 @@ public final class NodePanels {
     return now.node(name)
         .filter(_ -> panel.timer().isRunning())
         .map(node -> NodeTimer.of(now, node, true, OptionalLong.of(clusterNanos)))
-        .map(it -> new NodePanel(panel.peers(), panel.morePeers(), "", it, panel.disk()))
+        .map(it ->
+            new NodePanel(panel.peers(), panel.morePeers(), "", it, panel.disk(), panel.names()))
         .orElse(panel);
   }
 

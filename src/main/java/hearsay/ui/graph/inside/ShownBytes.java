@@ -1,5 +1,6 @@
 package hearsay.ui.graph.inside;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
@@ -74,9 +75,8 @@ public final class ShownBytes {
       } else {
         var length =
             hasLength ? OptionalInt.of(MessageBytes.length(bytes.message())) : OptionalInt.empty();
-        panel =
-            new BytesPanel(
-                qualified(title(entry, receivers, now, length), isPicked, isEarlier), bytes);
+        var heading = qualified(title(entry, receivers, now, length), isPicked, isEarlier);
+        panel = new BytesPanel(heading, bytes, now.shortNames());
       }
     }
     return panel;
@@ -112,7 +112,7 @@ public final class ShownBytes {
   }
 
   private static BytesPanel hint(String text) {
-    return new BytesPanel(text, null);
+    return new BytesPanel(text, null, ShortNames.NONE);
   }
 
   private static String title(

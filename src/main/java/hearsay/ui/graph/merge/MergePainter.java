@@ -33,6 +33,9 @@ public record MergePainter(MergeTable table, Palette palette) {
   /// The smallest font size, in pixels.
   private static final double MIN_FONT = 9;
 
+  /// The factor by which whole names may shrink the table.
+  private static final double MIN_SCALE = 0.85;
+
   /// The space around the table, as a multiple of its font size.
   static final double GAP = 0.2;
 
@@ -44,7 +47,7 @@ public record MergePainter(MergeTable table, Palette palette) {
   ///
   /// @param em the font size of other text on the stage
   public static double height(MergeTable table, Box area, double em) {
-    var layout = new MergeLayout(table);
+    var layout = new MergeLayout(table.shortened());
     var room = Math.floor(area.height() * MAX_SHARE_OF_HEIGHT);
     var font = Math.min(MAX_FONT_EMS * em, font(layout, area.width(), room));
     return font < MIN_FONT ? 0 : Math.min(room, Math.ceil(font * (layout.height() + 2 * GAP)));
@@ -56,7 +59,10 @@ public record MergePainter(MergeTable table, Palette palette) {
 
   /// Draws the table in the middle of `box`, which has the area's width and the reserved [#height].
   public void paint(Surface surface, Box box) {
-    var layout = new MergeLayout(table);
+    var whole = new MergeLayout(table);
+    var brief = new MergeLayout(table.shortened());
+    var least = MIN_SCALE * font(brief, box.width(), box.height());
+    var layout = font(whole, box.width(), box.height()) >= least ? whole : brief;
     var font = font(layout, box.width(), box.height());
     if (font > 0) {
       var width = Math.min(box.width() - 2 * GAP * font, layout.maxWidth() * font);

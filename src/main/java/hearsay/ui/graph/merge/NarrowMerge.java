@@ -6,6 +6,7 @@ import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
+import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.TextWidth;
@@ -26,23 +27,27 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   private static final double GAP = 0.2;
 
   /// The most of the width that the names take.
-  private static final double NAME_SHARE = 0.3;
+  private static final double NAME_SHARE = 0.35;
 
   private record Placed(Cell cell, Box box) {}
 
   /// A row's tinted band with its cells, or the note with its words.
   private record Band(Box box, List<Placed> cells) {}
 
+  public NarrowMerge {
+    table = isUsual(table, width, font) ? table : table.shortened();
+  }
+
   public double height() {
-    return isUsual()
-        ? Math.ceil(usualFont() * (new MergeLayout(table).height() + 2 * MergePainter.GAP))
+    return isUsual(table, width, font)
+        ? Math.ceil(usualFont(font) * (new MergeLayout(table).height() + 2 * MergePainter.GAP))
         : Math.ceil(bands().getLast().box().bottom() + 1);
   }
 
   /// Draws the table at the top of the stage.
   public void paint(Surface surface) {
     var painter = new MergePainter(table, palette);
-    if (isUsual()) {
+    if (isUsual(table, width, font)) {
       painter.paint(surface, new Box(0, 0, width, height()));
       return;
     }
@@ -59,12 +64,12 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
         });
   }
 
-  private double usualFont() {
+  private static double usualFont(double font) {
     return Math.ceil(font / MergeLayout.SMALL_FONT);
   }
 
-  private boolean isUsual() {
-    return usualFont() * (new MergeLayout(table).maxWidth() + 2 * MergePainter.GAP) <= width;
+  private static boolean isUsual(MergeTable table, double width, double font) {
+    return usualFont(font) * (new MergeLayout(table).maxWidth() + 2 * MergePainter.GAP) <= width;
   }
 
   private List<Band> bands() {
@@ -126,7 +131,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   /// A side of one node is known by that node.
   private String name(Row row) {
     var name = row.nodes().matches("[\\p{L}\\p{N}]+") ? row.nodes() : row.name();
-    return TextWidth.shortened(name, font, NAME_SHARE * width);
+    return FittedLine.of(name, table.names(), font, NAME_SHARE * width, font).text();
   }
 
   private double widthOf(String text) {

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.model;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Tally;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// The immutable content of a node card.
 ///
 /// @param title the display name
-/// @param titles the titles of all cards, used to abbreviate this one unambiguously
+/// @param shortNames what stands for a name that does not fit
 /// @param value the number, or the items of a cart; empty if the node is down
 /// @param version for example "v5"; empty if it plays no part, or if the state is unknown or lost
 /// @param isStateKnown false for a node of a trace, and for an external one that has sent no state
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 ///   else empty
 /// @param group the index of the node's side of a partition; -1 if there is no partition
 /// @param spokenSide the brief name of that side; empty if there is no partition
+/// @param isErased whether the node is down and has lost its disk; an opened card says that below
 /// @param hasQuorums whether reads or writes wait for other nodes
 /// @param armed the queued update, if any
 /// @param lost the node's lost updates, without those that were never confirmed
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public record CardModel(
     String name,
     String title,
-    CardTitles titles,
+    ShortNames shortNames,
     String value,
     String version,
     boolean isStateKnown,
@@ -57,6 +59,7 @@ public record CardModel(
     int group,
     String spokenSide,
     NodeSnapshot.Lifecycle lifecycle,
+    boolean isErased,
     boolean isPaused,
     boolean hasQuorums,
     @Nullable Operation armed,
@@ -121,7 +124,7 @@ public record CardModel(
     return new CardModel(
         name,
         title,
-        titles,
+        shortNames,
         value,
         version,
         isStateKnown,
@@ -139,6 +142,7 @@ public record CardModel(
         group,
         spokenSide,
         lifecycle,
+        isErased && !isOpened,
         isPaused,
         hasQuorums,
         armed,
@@ -149,11 +153,6 @@ public record CardModel(
         highlight);
   }
 
-  /// Shortens the title to about `width` characters, keeping it distinct from other cards' titles.
-  public String shortTitle(int width) {
-    return titles.abbreviate(title, width);
-  }
-
   public boolean isDown() {
     return lifecycle == NodeSnapshot.Lifecycle.CRASHED
         || lifecycle == NodeSnapshot.Lifecycle.FAILED;
@@ -161,7 +160,7 @@ public record CardModel(
 
   /// The text in place of the state of a node that is down; else empty.
   public String emptiedText() {
-    return isDown() ? STATE.get("emptied") : "";
+    return isDown() ? STATE.get(isErased ? "erased" : "emptied") : "";
   }
 
   boolean isCollapsed() {
@@ -249,7 +248,9 @@ public record CardModel(
 
   /// The most urgent notice for the top edge of a card of this size; empty if there is none.
   public String badgeText(CardSize size) {
-    if (size == CardSize.TINY) {
+    if (isErased && size != CardSize.FULL) {
+      return emptiedText(); // its face has no room for that
+    } else if (size == CardSize.TINY) {
       return armed == null ? content.bufferedText() : CartNames.operation(armed);
     }
     var urgent = armed == null ? harmText() : armedText();

@@ -99,7 +99,6 @@ public final class CardModels {
     }
     var replicas = Replicas.of(snapshot);
     var contents = new CardContents(snapshot, replicas, uiState.marks(), unconfirmed);
-    var titles = new CardTitles(apart.stream().map(node -> title(snapshot, node.name())).toList());
     var hasRoles = uiState.marks().showsSpread() && GossipRole.areShown(snapshot);
     var tie = VersionTie.of(snapshot);
     var pending = PendingTie.of(snapshot);
@@ -116,7 +115,7 @@ public final class CardModels {
           new CardModel(
               node.name(),
               title(snapshot, node.name()),
-              titles,
+              replicas.shortNames(),
               Description.value(node, format),
               contents.hasVersion(node) ? "v" + format.apply(node.shownVersion()) : "",
               node.hasKnownValue() && !node.isTraced(),
@@ -134,6 +133,7 @@ public final class CardModels {
               sides.getOrDefault(node.name(), Side.NONE).index(),
               sides.getOrDefault(node.name(), Side.NONE).name(),
               node.lifecycle(),
+              node.isDown() && node.isErased(),
               snapshot.isPaused(),
               !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),

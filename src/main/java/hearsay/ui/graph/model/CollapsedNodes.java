@@ -1,5 +1,6 @@
 package hearsay.ui.graph.model;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.event.Link;
@@ -95,7 +96,7 @@ public record CollapsedNodes(Set<String> members) {
     return new CardModel(
         NAME,
         NAME,
-        new CardTitles(List.of()),
+        ShortNames.NONE,
         String.valueOf(members.size()),
         "",
         false,
@@ -113,6 +114,7 @@ public record CollapsedNodes(Set<String> members) {
         -1,
         "",
         NodeSnapshot.Lifecycle.FOREIGN,
+        false,
         false,
         false,
         null,

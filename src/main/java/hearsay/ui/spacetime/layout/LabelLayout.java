@@ -107,10 +107,8 @@ final class LabelLayout {
 
   /// Adds the node names. If the names do not all fit, only every nth row is labelled.
   void names(@Nullable String selected, UnaryOperator<String> titles, boolean mayShrink) {
-    var labels =
-        ShortNames.of(
-            lanes.nodes().stream().map(titles).toList(), Plot.MAX_NAME, LabelLayout::shortened);
-    UnaryOperator<String> label = node -> labels.getOrDefault(titles.apply(node), node);
+    var names = new ShortNames(lanes.nodes().stream().map(titles).toList(), List.of());
+    UnaryOperator<String> label = node -> names.in(titles.apply(node), plot.nameCharacters());
     var size = mayShrink ? Math.clamp(lanes.pitch(), SMALLEST * em, em) : em;
     if (selected != null && lanes.row(selected) >= 0) {
       name(lanes.row(selected), label, size, true);
@@ -133,12 +131,6 @@ final class LabelLayout {
           size,
           isSelected);
     }
-  }
-
-  /// Shortens a long name by removing its start. The end is kept because a name may be a network
-  /// address, whose most distinctive part is the port.
-  private static String shortened(String name) {
-    return "…" + name.substring(name.length() - Plot.MAX_NAME + 1);
   }
 
   void times(TimeScale scale, ToDoubleFunction<Tick> x) {

@@ -11,7 +11,7 @@ public record Plot(
     double right,
     double bottom,
     Spacing spacing) {
-  static final int MAX_NAME = 16;
+  private static final int MAX_NAME = 16;
 
   static final double CAPTION_EM = 2;
   static final double TIMES_EM = 1.75;
@@ -31,6 +31,11 @@ public record Plot(
         right,
         Math.max(top + 1, height - TIMES_EM * em),
         Spacing.EVEN);
+  }
+
+  /// Returns how many characters of a name the left margin has room for.
+  int nameCharacters() {
+    return (int) Math.round((left / em - 1.7) / 0.6);
   }
 
   /// Returns the width of the left and right margins together, in ems.

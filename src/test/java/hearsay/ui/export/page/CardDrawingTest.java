@@ -2,6 +2,7 @@ package hearsay.ui.export.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.ShortNames;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
@@ -12,6 +13,7 @@ import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,7 +36,8 @@ class CardDrawingTest {
     var cells = List.of(new Cell("n1", "2", 0, 2), new Cell("n2", "1000", 1, 1000));
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
-        new CardState("1002", "", content, "", "", "", GossipRole.NONE, false, false, false, "");
+        new CardState(
+            "1002", "", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
 
     var face = drawing(size, width, height, List.of("n1")).face(state);
 
@@ -47,27 +50,59 @@ class CardDrawingTest {
     var row = new Row(Kind.VERSION, "version 4", "v4", List.of());
     var content = new CardContent(List.of(row), null, "", 0, 0);
     var state =
-        new CardState("7", "v4", content, "", "", "", GossipRole.NONE, false, false, false, "");
+        new CardState(
+            "7", "v4", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
 
     assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
         .containsExactly("7", "v4");
   }
 
-  @Test
-  void shortenedNamesStayDistinct() {
-    var names = List.of("eu-west-replica-a-primary", "eu-west-replica-b-primary", "Johannesburg");
-    var drawing = drawing(CardSize.SMALL, 110, 56, names);
+  @ParameterizedTest
+  @CsvSource({"FULL, 300, 'New York,New York′,Oslo'", "SMALL, 80, 'NY,NY′,Oslo'"})
+  void aNameIsWholeWhereThereIsRoomAndElseHasItsShortForm(
+      CardSize size, double width, String expected) {
+    var cells = List.of(new Cell("New York′", "2", 0, 2), new Cell("Oslo", "1", 1, 1));
+    var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
+    var state =
+        new CardState(
+            "3", "", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
+    var drawing = drawing(size, width, 80, List.of("New York", "Oslo"));
 
-    assertThat(names.stream().flatMap(it -> texts(drawing.name(it, 0)).stream()))
-        .hasSize(3)
-        .doesNotHaveDuplicates()
-        .allMatch(it -> it.contains("…"));
+    assertThat(Stream.of(drawing.name("New York", 0), drawing.face(state)))
+        .flatMap(CardDrawingTest::texts)
+        .containsSubsequence(expected.split(","));
+  }
+
+  @Test
+  void aPhoneShowsTheNameOfEachOfFiveEntries() {
+    var names = List.of("New York", "São Paulo", "Frankfurt", "Lisbon", "Oslo");
+    var cells = names.stream().map(it -> new Cell(it, "1", 0, 1)).toList();
+    var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
+    var state =
+        new CardState(
+            "5", "", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
+
+    assertThat(texts(drawing(CardSize.SMALL, 107, 60, names).face(state)))
+        .containsSubsequence("NY", "SP", "Fra", "Lis", "Oslo");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FULL, 160, 100", "SMALL, 110, 56", "SMALL, 70, 28", "TINY, 30, 30"})
+  void anErasedDiskShowsOnceAtEverySize(CardSize size, double width, double height) {
+    var none = new CardContent(List.of(), null, "", 0, 0);
+    var state =
+        new CardState(
+            "", "", none, "", "down", "", GossipRole.NONE, true, false, false, "disk erased", true);
+
+    assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
+        .containsOnlyOnce("disk erased");
   }
 
   private static CardDrawing drawing(
       CardSize size, double width, double height, List<String> names) {
     var metrics = new CardMetrics(size, 12, CardFit.TIGHT, width, height);
-    return new CardDrawing(new CardDrawing.Shape(metrics, false, SMALLEST), names);
+    return new CardDrawing(
+        new CardDrawing.Shape(metrics, false, SMALLEST), names, new ShortNames(names, List.of()));
   }
 
   /// Returns the texts of a picture, none of which may be too small.

@@ -434,10 +434,10 @@ class QuizPageTest {
 
   @Test
   void longNamesStayWholeOnTheirCards() throws Exception {
-    var names = List.of("Amsterdam", "Frankfurt", "Los_Angeles", "Johannesburg", "Singapore");
+    var names = List.of("Amsterdam", "Frankfurt", "Los Angeles", "Johannesburg", "Singapore");
     var story =
         "names "
-            + String.join(" ", names)
+            + String.join(" ", names).replace("Los ", "Los_")
             + "\nsplit n1 n2 | n3 n4 n5\nboard: A wide board beside it";
     browser.resize(1366, 768);
     browser.open(browser.export(story), "#step=2");

@@ -85,7 +85,7 @@ class StateRowTest {
     return WaitForAsyncUtils.waitFor(
         WaitForAsyncUtils.asyncFx(() -> {
           var row = new StateRow("n1");
-          row.show(Objects.requireNonNull(cards.get("n1")).content(), 200, 40, 16);
+          row.show(Objects.requireNonNull(cards.get("n1")), 200, 40, 16);
           return List.copyOf(row.getChildren());
         }));
   }

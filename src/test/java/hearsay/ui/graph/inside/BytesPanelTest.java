@@ -144,7 +144,7 @@ class BytesPanelTest {
     var shown =
         (BytesPanel)
             ShownBytesTest.at(new ShownBytes(), journal, journal.latest(), frame, Set.of());
-    return new BytesPanel(shown.title().replace(" (selected)", ""), shown.bytes());
+    return new BytesPanel(shown.title().replace(" (selected)", ""), shown.bytes(), shown.names());
   }
 
   /// Reads one frame as the description of the protocol has it, without Hearsay's decoder.

@@ -2,6 +2,7 @@ package hearsay.ui.graph.inside;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.cluster.Cluster;
 import hearsay.cluster.Clusters;
@@ -115,7 +116,8 @@ class ShownBytesTest {
   void concealedStatesHideTheBytes() {
     var frame = story.click("n1", 1).send("n1", "n2", PUSH);
 
-    assertThat(panel(frame, Concealed.STATE)).isEqualTo(new BytesPanel(BYTES.get("hidden"), null));
+    assertThat(panel(frame, Concealed.STATE))
+        .isEqualTo(new BytesPanel(BYTES.get("hidden"), null, ShortNames.NONE));
   }
 
   @Test
@@ -137,7 +139,7 @@ class ShownBytesTest {
     var frame = new FrameKey(99, 1, 0);
     story.happens(new JournalEvent.FrameSent(frame, new Link("n1", "n2"), PUSH, 200));
 
-    assertThat(panel(frame)).isEqualTo(new BytesPanel(BYTES.get("unknown"), null));
+    assertThat(panel(frame)).isEqualTo(new BytesPanel(BYTES.get("unknown"), null, ShortNames.NONE));
   }
 
   @Test

@@ -3,6 +3,7 @@ package hearsay.ui.graph.merge;
 import static hearsay.journal.merge.Merges.table;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.journal.merge.MergeTable;
@@ -101,6 +102,17 @@ class MergePainterTest {
         .allMatch(it -> box.contains(it) && it.height() >= 20);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1366, New York, São Paulo", "420, NY, SP"})
+  void columnsHaveShortNamesOnlyWhereWholeOnesWouldShrinkTheTable(
+      double width, String one, String other) {
+    var story = "names New_York São_Paulo; manual off; split n1 | n2; n1+1; n2+1; wait; heal all";
+    var table = table(PlayedStory.of(Rule.PN, story)).orElseThrow();
+    var box = new Box(0, 0, width, MergePainter.height(table, new Box(0, 0, width, 520), 16));
+    assertThat(texts(table, box)).map(it -> it.group(5)).endsWith(one, other);
+    assertThat(table.text()).contains("New York").doesNotContain("NY");
+  }
+
   @Test
   void longTextIsCutOffWithinTheTable() {
     var text = "long text ".repeat(6);
@@ -109,7 +121,9 @@ class MergePainterTest {
             new MergeTable.Cell(text, MergeTable.Fate.OPEN),
             new MergeTable.Cell(text, MergeTable.Fate.OPEN));
     var row = new Row(text, "", 0, cells, "1");
-    var table = new MergeTable("", List.of(), List.of(row, row), Optional.empty(), text, "");
+    var table =
+        new MergeTable(
+            "", List.of(), List.of(row, row), Optional.empty(), text, "", ShortNames.NONE);
     var box = new Box(0, 0, 420, MergePainter.height(table, new Box(0, 0, 420, 560), 16));
     assertThat(texts(table, box))
         .isNotEmpty()

@@ -11,7 +11,9 @@ import hearsay.journal.Story;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.story.Stories;
+import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +40,22 @@ class CrashedNodeTest {
     for (var format : List.of(TextFormat.DOT, TextFormat.GRAPHML)) {
       assertThat(export(hadUpdate, format)).isEqualTo(export(hadNothing, format));
     }
+  }
+
+  @Test
+  void anErasedDiskShowsOnTheCardUntilTheRestart() throws Exception {
+    var story = "nodes 2; log on; n1+1; crash n1; erase n1";
+    var erased = CARD_STATE.text("erased");
+    var card = card(Stories.record(Rule.PN, story).journal().latest());
+    var presented = card.without(Set.of(Concealed.FUTURE, Concealed.CONCLUSIONS));
+
+    assertThat(presented.emptiedText()).isEqualTo(erased);
+    assertThat(presented.badgeText(CardSize.SMALL)).isEqualTo(erased);
+    assertThat(presented.badgeText(CardSize.TINY)).isEqualTo(erased);
+    assertThat(card.accessibleText()).containsOnlyOnce(erased);
+    assertThat(card.opened().emptiedText()).isEqualTo(CARD_STATE.text("emptied"));
+    assertThat(card(Stories.record(Rule.PN, story + "; restart n1").journal().latest()).isErased())
+        .isFalse();
   }
 
   @Test
