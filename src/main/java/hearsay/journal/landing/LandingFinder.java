@@ -109,7 +109,11 @@ public final class LandingFinder {
         shown,
         exchange.filter(_ -> shown.isPresent()),
         earlier,
-        told == null ? exchange(latest, now) : Optional.empty());
+        told == null ? exchange(latest, now) : Optional.empty(),
+        moving.stream()
+            .map(Landing::flight)
+            .filter(it -> fold.pauses().contains(it.sentAtNanos()))
+            .toList());
   }
 
   /// An exchange is not told once its outcome is no longer what its receiver's card shows.

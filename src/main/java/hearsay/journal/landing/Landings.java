@@ -22,13 +22,15 @@ import java.util.Optional;
 /// @param exchange on the *Inside* stage, the exchange to which `told` belongs
 /// @param earlier while none is told, the one that was told last
 /// @param earlierExchange its exchange, unless events have outdated that
+/// @param held those of `moving` that a pause holds, or has held, from the time they were sent
 public record Landings(
     List<Landing> moving,
     List<Landing> ended,
     Optional<Landing> told,
     Optional<Exchange> exchange,
     Optional<InFlightMessage> earlier,
-    Optional<Exchange> earlierExchange) {
+    Optional<Exchange> earlierExchange,
+    List<InFlightMessage> held) {
   /// How long a message is told after its end, in real time. Pausing the cluster extends it.
   public static final long READING_NANOS = 3_000_000_000L;
 
@@ -38,6 +40,7 @@ public record Landings(
   public Landings {
     moving = List.copyOf(moving);
     ended = List.copyOf(ended);
+    held = List.copyOf(held);
   }
 
   public Landings(
@@ -45,7 +48,7 @@ public record Landings(
       List<Landing> ended,
       Optional<Landing> told,
       Optional<Exchange> exchange) {
-    this(moving, ended, told, exchange, Optional.empty(), Optional.empty());
+    this(moving, ended, told, exchange, Optional.empty(), Optional.empty(), List.of());
   }
 
   /// Returns the nodes to which a message is going as part of one send. Unless it waits or is a

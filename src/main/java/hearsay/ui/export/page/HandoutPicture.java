@@ -30,6 +30,9 @@ final class HandoutPicture {
   /// The height of a chart with its key on paper, in CSS pixels.
   private static final double CHART_HEIGHT = 220;
 
+  /// The same for a graph whose links have room for the messages that a pause holds.
+  private static final double PAUSE_HEIGHT = 320;
+
   private final JsonNode page;
   private final JsonNode scene;
   private final StillCalls calls;
@@ -52,19 +55,21 @@ final class HandoutPicture {
     var stage = press.path("stage").asString();
     var drawings = new ArrayList<Drawing>();
     var signs = new HashSet<String>();
-    var remarks = List.<String>of();
+    var remarks = new ArrayList<String>();
+    if (isPaused(scene, millis)) {
+      remarks.add("<b class=\"pause\">" + escaped(page.path("texts").path("paused")) + "</b>");
+    }
     if (!stage.equals("diagram")) {
       var list = layouts(press);
       int index = chosen.computeIfAbsent(list, _ -> choose(press));
       var layout = scene.path(list).path(index);
       drawings.add(graph(list, index, millis));
-      remarks =
-          waits(layout, millis)
-              .map(it -> it.path("omitted").asString(""))
-              .filter(it -> !it.isEmpty())
-              .distinct()
-              .map(it -> "<b>" + SvgSurface.escaped(it) + "</b>")
-              .toList();
+      waits(layout, millis)
+          .map(it -> it.path("omitted").asString(""))
+          .filter(it -> !it.isEmpty())
+          .distinct()
+          .map(it -> "<b>" + SvgSurface.escaped(it) + "</b>")
+          .forEach(remarks::add);
       addSigns(signs, layout, millis);
     }
     if (stage.equals("diagram") || stage.equals("both")) {
@@ -110,7 +115,8 @@ final class HandoutPicture {
     candidates.removeIf(it -> it.width > Math.max(narrowest, HandoutFigure.COLUMN_WIDTH));
     long most = candidates.stream().mapToLong(Candidate::detail).max().orElseThrow();
     boolean hasChart = Track.at(scene.path("charts"), times.getFirst()).has("picture");
-    double height = hasChart ? CHART_HEIGHT : 0;
+    boolean hasPause = times.stream().anyMatch(it -> isPaused(scene, it));
+    double height = hasPause ? PAUSE_HEIGHT : hasChart ? CHART_HEIGHT : 0;
     return candidates.stream()
         .filter(it -> it.detail >= ENOUGH_DETAIL * most)
         .min(Comparator.comparingDouble(it -> Math.abs(it.height - height)))
@@ -247,6 +253,10 @@ final class HandoutPicture {
         .valueStream()
         .mapToInt(it -> Track.at(it.path("states"), millis).asInt(-1))
         .filter(it -> it >= 0);
+  }
+
+  static boolean isPaused(JsonNode scene, long millis) {
+    return Track.at(scene.path("paused"), millis).asBoolean(false);
   }
 
   /// Returns whether a message waits on a link, or in a buffer that some layout shows.

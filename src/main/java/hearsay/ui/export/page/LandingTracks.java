@@ -2,11 +2,13 @@ package hearsay.ui.export.page;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.FrameKey;
+import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.SlotComparison;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.export.page.PageLandings.Moment;
 import hearsay.ui.graph.flight.FlightTable;
+import hearsay.ui.graph.flight.GraphPainter;
 import hearsay.ui.graph.flight.LandingMarks;
 import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.flight.Motion;
@@ -160,20 +162,37 @@ final class LandingTracks {
     }
     var shown = new LandingMarks(stage, ended, taken);
     shown.boxes().forEach(it -> bottom = Math.max(bottom, it.grown(1).bottom()));
-    marks.set(millis, json(shown, moment.now()));
+    marks.set(millis, json(shown, moment, stage));
   }
 
-  private ObjectNode json(LandingMarks shown, ClusterSnapshot now) {
+  /// What a pause holds stands still, and so is part of the marks' picture.
+  private ObjectNode json(LandingMarks shown, Moment moment, LandingStage stage) {
     var json = PageJson.object();
-    if (shown.boxes().isEmpty()) {
+    var now = moment.now();
+    var held = now.isPaused() ? moment.landings().moving() : List.<Landing>of();
+    if (shown.boxes().isEmpty() && held.isEmpty()) {
       return json;
     }
+    int picture =
+        pictures.add(surface -> {
+          shown.paint(surface);
+          if (!held.isEmpty()) {
+            var flights = FlightTable.of(now, moment.landings(), moment.view(stage.plan()));
+            new GraphPainter(stage, true).paintTokens(surface, flights, now.atNanos());
+          }
+        });
     var marked =
         ended.stream().filter(it -> !it.comparisons().isEmpty() || !it.words().isEmpty()).toList();
-    var spoken = marked.stream().map(it -> describe(it, now)).collect(Collectors.joining(". "));
-    json.put("picture", pictures.add(shown::paint))
-        .put("spoken", pictures.addText(spoken))
-        .putPOJO("signs", marked.stream().flatMap(LandingTracks::sign).distinct().toList());
+    var spoken =
+        Stream.concat(
+            marked.stream().map(it -> describe(it.landing(), result(it), now)),
+            held.stream().map(it -> describe(it, TEXTS.get("waiting"), now)).distinct());
+    var signs =
+        Stream.concat(
+            marked.stream().flatMap(LandingTracks::sign), held.stream().map(_ -> "waiting"));
+    json.put("picture", picture)
+        .put("spoken", pictures.addText(spoken.collect(Collectors.joining(". "))))
+        .putPOJO("signs", signs.distinct().toList());
     return marked.stream().allMatch(it -> it.landing().outcome() == Outcome.TAKEN)
         ? json
         : json.put("isRefused", true);
@@ -187,15 +206,16 @@ final class LandingTracks {
     return token.comparisons().isEmpty() ? Stream.empty() : Stream.of("compared");
   }
 
-  private static String describe(Token token, ClusterSnapshot now) {
-    var link = token.landing().link();
-    var result =
-        token.words().isEmpty()
-            ? token.comparisons().stream()
-                .map(LandingTracks::describe)
-                .collect(Collectors.joining(", "))
-            : token.words();
-    return now.names().in(TEXTS.get("landed", link.from(), link.to(), result));
+  private static String describe(Landing landing, String result, ClusterSnapshot now) {
+    return now.names().in(TEXTS.get("landed", landing.link().from(), landing.link().to(), result));
+  }
+
+  private static String result(Token token) {
+    return token.words().isEmpty()
+        ? token.comparisons().stream()
+            .map(LandingTracks::describe)
+            .collect(Collectors.joining(", "))
+        : token.words();
   }
 
   private static String describe(SlotComparison comparison) {

@@ -319,7 +319,7 @@ final class PageData {
     isChanged |= !shownSides.joinedIn().equals(sides.joinedIn());
     sides = shownSides;
     time.sample(shown.atNanos());
-    long nanos = isAtRest ? PageCaptions.MUCH_LATER_NANOS : shown.atNanos();
+    long nanos = isAtRest && !shown.isPaused() ? PageCaptions.MUCH_LATER_NANOS : shown.atNanos();
     var landed = landings.at(shown, press, nanos);
     var event = diagram.sample(shown, press, millis);
     var status = captions.follow(shown, press, landed, event, nanos, millis);

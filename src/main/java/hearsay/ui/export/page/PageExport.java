@@ -44,6 +44,7 @@ public final class PageExport {
           "count",
           "play",
           "pause",
+          "paused",
           "speed",
           "theme",
           "time",

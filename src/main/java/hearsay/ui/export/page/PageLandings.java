@@ -80,6 +80,7 @@ final class PageLandings {
     if (latest == null
         || !landings.equals(latest.landings)
         || !moment.press.equals(latest.press)
+        || moment.now.isPaused() != latest.now.isPaused()
         || (areCardsNew && !landings.ended().isEmpty())) {
       latest = moment;
       if (moments.size() <= MAX_MOMENTS) {

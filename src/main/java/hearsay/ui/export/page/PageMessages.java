@@ -5,6 +5,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.model.Bends;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The messages that move by themselves on a page: their ends, timing and fate, and the periods in
@@ -34,6 +36,9 @@ final class PageMessages {
     long endTicks;
     long lostMillis = -1;
 
+    /// If a pause has held it, the fraction of its way from which it goes on.
+    @Nullable Double lead;
+
     /// The times at which it joins and leaves the [Landings], in turn, counted from `sentMillis`.
     final List<Long> lands = new ArrayList<>();
 
@@ -50,6 +55,7 @@ final class PageMessages {
           .put("sent", sentTicks)
           .put("took", endTicks - sentTicks)
           .put("lostAt", lostMillis)
+          .put("lead", lead)
           .put("from", nodes.indexOf(link.from()))
           .put("to", nodes.indexOf(link.to()))
           .putPOJO("lands", lands);
@@ -59,6 +65,7 @@ final class PageMessages {
   private final Pool<String> nodes;
   private final PageClock time;
   private final Map<FrameKey, Flight> flights = new LinkedHashMap<>();
+  private final Track paused = new Track();
   private Set<FrameKey> landing = Set.of();
   private int count;
 
@@ -102,6 +109,14 @@ final class PageMessages {
         flight.lands.add(time.millis() - flight.sentMillis);
       }
     }
+    paused.set(time.millis(), shown.isPaused());
+    if (shown.isPaused()) {
+      var leads = FlightTable.leads(landings);
+      for (var frame : landing) {
+        Optional.ofNullable(flights.get(frame))
+            .ifPresent(it -> it.lead = leads.getOrDefault(frame, 0.0));
+      }
+    }
     for (var moving : shown.flights().values()) {
       var flight = moving.isExternal() ? flights.get(moving.frame()) : null;
       if (flight != null) {
@@ -132,11 +147,13 @@ final class PageMessages {
   }
 
   void writeTo(ObjectNode scene) {
-    scene.set(
-        "messages",
-        PageJson.table(
-            flights.values().stream()
-                .filter(it -> flights.size() <= MAX_MESSAGES || !it.lands.isEmpty())
-                .map(Flight::json)));
+    scene
+        .putPOJO("paused", paused.json())
+        .set(
+            "messages",
+            PageJson.table(
+                flights.values().stream()
+                    .filter(it -> flights.size() <= MAX_MESSAGES || !it.lands.isEmpty())
+                    .map(Flight::json)));
   }
 }

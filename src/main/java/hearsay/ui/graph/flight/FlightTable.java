@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// An immutable, indexed list of the moving messages to draw. The table is rebuilt only when the
@@ -48,6 +49,10 @@ public final class FlightTable {
   /// The fraction of its link over which a redundant message fades in, and fades out again once its
   /// side is up to date. What the last receivers forward thus never appears.
   private static final double FADE = 0.2;
+
+  /// The times of a [Motion] at which held messages stand on a link, the latest first. The first is
+  /// used only if a message comes the other way.
+  private static final List<Double> LEADS = List.of(0.2, 0.36, 0.48, 0.58);
 
   public static final FlightTable EMPTY = new FlightTable(List.of());
 
@@ -139,12 +144,15 @@ public final class FlightTable {
       }
     }
     var tokens = tokens(snapshot, landings, view);
+    var leads = leads(landings);
     var drawn = new ArrayList<Dot>();
     var plain = new ArrayList<Dot>();
     for (var flights : List.of(sample.informative(), sample.redundant())) {
       for (var flight : flights) {
         var route = view.plan().route(flight.link());
         var frame = flight.frame();
+        double lead = leads.getOrDefault(frame, 0.0);
+        long earlyNanos = (long) ((flight.dueNanos() - flight.sentAtNanos()) * lead / (1 - lead));
         if (route != null) {
           (tokens.containsKey(frame) ? drawn : plain)
               .add(
@@ -155,7 +163,7 @@ public final class FlightTable {
                       colour(landing.get(frame), view),
                       flight.isExternal(),
                       route,
-                      flight.sentAtNanos(),
+                      flight.sentAtNanos() - earlyNanos,
                       arrivals.getOrDefault(frame, flight.dueNanos()),
                       frame,
                       flight.position(),
@@ -163,16 +171,32 @@ public final class FlightTable {
         }
       }
     }
-    // A write covers the gossip that travels with it. Otherwise the next to arrive is on top.
+    // A write covers the gossip that travels with it. Otherwise the next to arrive is on top, or
+    // during a pause the latest.
     drawn.sort(
         Comparator.comparing(
                 (Dot it) -> !requireNonNull(it.token()).landing().message().kind().isQuorum())
             .thenComparingLong(Dot::dueNanos)
-            .thenComparingLong(Dot::position));
+            .thenComparingLong(it -> snapshot.isPaused() ? -it.position() : it.position()));
     var dots = plain.size() + sample.omitted() > MAX_UNMERGED ? merged(plain) : plain;
     dots.sort(FlightTable::topFirst);
     drawn.addAll(dots);
     return new FlightTable(drawn, sample.omitted(), view.shown());
+  }
+
+  /// Returns the fraction of its way from which each held message starts. At 0, it would cover its
+  /// sender's entry for as long as the pause lasts.
+  public static Map<FrameKey, Double> leads(Landings landings) {
+    var leads = new HashMap<FrameKey, Double>();
+    var links = landings.held().stream().map(InFlightMessage::link).collect(Collectors.toSet());
+    var counts = new HashMap<List<Object>, Integer>();
+    for (var flight : landings.held().reversed()) {
+      var link = flight.link();
+      int place = counts.merge(List.of(link, flight.message().kind().isQuorum()), 1, Integer::sum);
+      place -= links.contains(link.reversed()) ? 1 : 0;
+      leads.put(flight.frame(), LEADS.get(Math.min(place, LEADS.size() - 1)));
+    }
+    return leads;
   }
 
   /// The colour would tell whose update a message brings, which a lesson may hide.

@@ -104,7 +104,7 @@ function slideFrom(boxes) {
 }
 
 // A story shows only the messages of the current press, and none that move once it has come to
-// rest. They would also stand still while healed sides linger.
+// rest. They would also stand still while healed sides linger. What a pause holds is in the marks.
 function showGraph(time, press, isMoving) {
   chooseLayout(time, press, isMoving);
   const since = data.isStory ? press.from - 1 : time - HIGHLIGHT;
@@ -121,12 +121,13 @@ function showGraph(time, press, isMoving) {
     calls.replaceChildren();
     drawCalls(calls, arrows);
   }
-  const { picture } = marksAt(time);
+  const { picture, signs } = marksAt(time),
+    isStill = valueAt(scene.lingers, time) || signs?.includes('waiting');
   if (isNew(marks, picture)) marks.innerHTML = picture === undefined ? '' : markup(picture);
   flying.replaceChildren();
   landing.replaceChildren();
   if (time < press.time) drawArrivals(landing, time);
-  if ((!data.isStory || time < press.time) && !valueAt(scene.lingers, time))
+  if ((!data.isStory || time < press.time) && !isStill)
     drawMoving(flying, landing, time, data.isStory ? press.from : -Infinity);
   drawWaiting(flying, time);
 }

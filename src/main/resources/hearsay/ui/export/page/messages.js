@@ -56,18 +56,19 @@ function routeOf(from, to) {
   return { length, at, steps: bend ? BENT_STEPS : 1 };
 }
 
-// The messages that were sent from the time `since` on, and still move or have just been lost.
+// The messages that still move or have just been lost, if they were sent from the time `since` on or
+// a pause has held them.
 function movingAt(time, since) {
   const now = along(scene.clock, time),
     moving = [];
   for (const message of scene.messages) {
-    const { left, sent, took, lostAt } = message;
+    const { left, sent, took, lostAt, lead } = message;
     if (left > time || moving.length >= MAX_MOVING) break;
     const isLost = lostAt >= 0 && time >= lostAt,
       isOver = isLost ? time >= lostAt + data.travel : took <= 0 || now >= sent + took;
-    if (left < since || isOver) continue;
-    const age = Math.max(0, now - sent),
-      part = (isLost ? 1 : age / took) * (lostAt >= 0 ? 0.5 : 1);
+    if ((left < since && lead === null) || isOver) continue;
+    const [first, last] = [lead ?? 0, lostAt >= 0 ? 0.5 : 1],
+      part = first + (last - first) * (isLost ? 1 : Math.max(0, now - sent) / took);
     const lands = message.lands.filter(age => left + age <= time).length % 2 === 1;
     moving.push({ ...message, isLost, part, lands });
   }

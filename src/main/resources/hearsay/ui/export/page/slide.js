@@ -30,8 +30,10 @@ function showLegend(time, stage, isMoving) {
           .filter(Boolean);
   const remarks = [...new Set(contents)];
   if (contents.length || stage === 'inside') seen.delete('waiting');
-  if (!isNew(byId('legend'), [...seen], remarks, scene.index)) return;
+  const isPaused = slide.classList.toggle('paused', valueAt(scene.paused, time));
+  if (!isNew(byId('legend'), [...seen], remarks, isPaused, scene.index)) return;
   byId('legend').replaceChildren(
+    ...(isPaused ? [Object.assign(html('b', say.paused), { className: 'pause' })] : []),
     ...remarks.map(text => html('b', text)),
     ...data.signs.filter(({ key }) => seen.has(key)).map(({ key, style, d }) => {
       const sample = svg('svg', null, { viewBox: '-10 -10 20 20', 'aria-hidden': true });
