@@ -44,6 +44,9 @@ class SearchQueriesTest {
       en | save picture | export.picture
       en | export | export.html
       en | slides | export.html
+      en | handout | export.html
+      de | Handout | export.html
+      tr | ders notu | export.html
       en | add nodes | nodes.more
       en | kill n3 | Crash node › n3
       en | cut n1 n2 | Cut link › n1–n2

@@ -10,13 +10,14 @@ import tools.jackson.databind.JsonNode;
 /// @param presses the presses whose end is pictured, in order
 /// @param omitted how many further moments would have a picture if there were no limit
 record HandoutMoments(List<JsonNode> presses, int omitted) {
-  /// The most pictures in the text of one scene.
+  /// The most pictures in the text of one scene, apart from those of its questions.
   static final int MAX_PICTURES = 12;
 
   /// The most cards in those pictures together, so that a huge cluster gets fewer pictures.
   private static final int MAX_CARDS = 600;
 
-  /// A step, or a change of the stage, with the presses of words that follow it.
+  /// A step, or a change of the stage, with the presses of words that follow it. A question is the
+  /// last of them, because a later press may picture its answer.
   private record Beat(List<JsonNode> presses) {
     long fromMillis() {
       return presses.getFirst().path("from").asLong();
@@ -42,7 +43,8 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
   }
 
   /// Chooses the moments that a scene's words speak of, or the notable ones if it has no words. The
-  /// end is always pictured. The start is not, because it shows only the initial values.
+  /// end and each question are always pictured. The start is not, because it shows only the initial
+  /// values.
   ///
   /// @param presses those of the scene that the handout tells
   static HandoutMoments of(JsonNode page, JsonNode scene, List<JsonNode> presses) {
@@ -52,6 +54,7 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
     for (int index = 0; index < beats.size(); index++) {
       var beat = beats.get(index);
       if (index == beats.size() - 1
+          || is(beat.presses.getLast(), "ask")
           || (hasWords
               ? index > 0 && (beat.isSpokenOf() || beats.get(index + 1).releases())
               : isNotable(page, scene, beat) || merges(scene, beats.get(index + 1)))) {
@@ -60,11 +63,12 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
     }
     int most = Math.clamp(MAX_CARDS / Math.max(1, scene.path("nodes").size()), 1, MAX_PICTURES);
     int count = Math.min(most, wanted.size());
-    return new HandoutMoments(
+    var kept =
         IntStream.rangeClosed(1, count)
             .mapToObj(it -> wanted.get(it * wanted.size() / count - 1))
-            .toList(),
-        wanted.size() - count);
+            .toList();
+    var pictured = wanted.stream().filter(it -> is(it, "ask") || kept.contains(it)).toList();
+    return new HandoutMoments(pictured, wanted.size() - pictured.size());
   }
 
   static boolean is(JsonNode press, String kind) {
@@ -80,12 +84,13 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
     return is(press, "say") || is(press, "ask");
   }
 
-  /// Whether a press leads to a new moment. Words may come with steps that change no card.
+  /// Whether a press leads to a new moment. Words may come with steps that change nothing.
   static boolean advances(JsonNode scene, JsonNode press) {
     long from = press.path("from").asLong();
     long until = press.path("time").asLong();
     return press.path("hasSteps").asBoolean()
         && (!isComment(press)
+            || (HandoutPicture.isPaused(scene, from - 1) && !HandoutPicture.isPaused(scene, until))
             || scene
                 .path("nodes")
                 .valueStream()
@@ -95,6 +100,7 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
 
   private static boolean isNotable(JsonNode page, JsonNode scene, Beat beat) {
     return (beat.hasCards() && HandoutPicture.isWaiting(page, scene, beat.millis()))
+        || HandoutPicture.isPaused(scene, beat.millis())
         || (beat.hasCards() && HandoutPicture.hasRefusal(scene, beat.millis()))
         || !Track.at(scene.path("calls"), beat.millis()).isEmpty()
         || merges(scene, beat);
@@ -106,6 +112,7 @@ record HandoutMoments(List<JsonNode> presses, int omitted) {
     for (int next = 1; next <= presses.size(); next++) {
       if (next == presses.size()
           || advances(scene, presses.get(next))
+          || is(presses.get(next - 1), "ask")
           || (next > 1
               && !presses.get(next).path("stage").equals(presses.get(first).path("stage")))) {
         beats.add(new Beat(presses.subList(first, next)));

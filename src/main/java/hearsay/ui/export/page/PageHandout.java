@@ -6,7 +6,6 @@ import hearsay.base.text.Direction;
 import hearsay.base.text.Texts;
 import hearsay.ui.draw.SvgSurface;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +15,8 @@ import tools.jackson.databind.JsonNode;
 /// A page's lecture as plain HTML, for paper and for viewers that run no scripts. It is written
 /// from the page's data, and so has the same words and conceals the same things.
 ///
-/// The scenes teach first. A question keeps its words there, because they often introduce the
-/// experiment. Its choices follow after all scenes, away from the result, and the answers come
-/// last. A demo has too few questions for that, so their choices stay in its text.
+/// It keeps the lecture's order, and each question ends its sheet. So a sheet shows nothing that
+/// the class would not have seen before the question, whatever the author's later words give away.
 final class PageHandout {
   private static final Texts TEXTS = Texts.of(PageHandout.class, "handout");
 
@@ -28,19 +26,10 @@ final class PageHandout {
   /// The most characters that a picture may have with it and still share a row with another.
   private static final int MAX_PAIRED_CHARACTERS = 480;
 
-  /// How many of the paragraphs that lead to a question are repeated with it.
-  private static final int MAX_CONTEXT = 3;
-
-  private static final String EM_SPACE = "\u2003";
-
-  /// The fewest questions that get pages of their own.
-  private static final int MIN_QUIZ = 3;
-
-  /// A paragraph or a board.
-  private record Words(String tag, String style, String text) {
-    String html() {
-      // HTML drops a line break that follows the start of a pre element.
-      return element(tag, style, (tag.equals("pre") ? "\n" : "") + LinkedText.html(text));
+  /// A paragraph, a board or a question.
+  private record Words(String style, String text, String html) {
+    Words(String style, String text) {
+      this(style, text, element("p", style, LinkedText.html(text)));
     }
   }
 
@@ -68,22 +57,15 @@ final class PageHandout {
     }
   }
 
-  /// @param place the question's index in its scene
-  /// @param context the HTML of the words that are needed to answer it
-  private record Question(
-      int place, String scene, String context, List<HandoutFigure> figures, JsonNode json) {}
-
   private final JsonNode page;
-  private final boolean hasQuiz;
   private final StringBuilder html = new StringBuilder();
   private final HandoutFigure.Shared shared = new HandoutFigure.Shared();
-  private final List<Question> questions = new ArrayList<>();
+
+  /// Counts the questions that have choices.
+  private int questions;
 
   private PageHandout(JsonNode page) {
     this.page = page;
-    hasQuiz =
-        page.path("scenes").valueStream().mapToInt(it -> it.path("questions").size()).sum()
-            >= MIN_QUIZ;
   }
 
   static String of(JsonNode page, List<StillCalls> calls) {
@@ -97,14 +79,8 @@ final class PageHandout {
     var start =
         element("p", "status made", made)
             + element("h1", "", SvgSurface.escaped(page.path("title").asString()))
-            + element("p", "status no-script", text("no_script"));
-    if (handout.hasQuiz) {
-      start += element("p", "status", link("questions", text("guide")));
-      handout.addQuiz();
-    }
-    if (!handout.questions.isEmpty()) {
-      handout.addAnswers();
-    }
+            + element("p", "status no-script", text("no_script"))
+            + element("p", "status", handout.questions > 0 ? text("guide") : "");
     return "<div role=\"main\">%s%s</div>".formatted(start, handout.html);
   }
 
@@ -115,61 +91,61 @@ final class PageHandout {
     var moments = HandoutMoments.of(page, scene, presses);
     var picture = new HandoutPicture(page, scene, calls, moments.presses());
     var title = scene.path("title").asString("");
-    var heading =
-        SvgSurface.escaped(number + (title.isEmpty() ? scene.path("rule").asString("") : title));
+    var heading = number + (title.isEmpty() ? scene.path("rule").asString("") : title);
+    html.append("<section>").append(element("h2", "", SvgSurface.escaped(heading)));
     var passages = new ArrayList<Passage>();
     var shown = new HashSet<HandoutFigure>();
     var words = new ArrayList<Words>();
-    var told = new ArrayList<Words>();
     boolean hasWords = HandoutMoments.hasWords(scene);
     int captionEnd = 0;
     int board = -1;
-    boolean hasBegun = false;
     for (var press : presses) {
       if (press.path("board").asInt(board) != board) {
         board = press.path("board").asInt();
-        words.add(board(scene, press));
+        words.add(board(scene.path("boards").path(board)));
       }
-      var said = hasWords ? written(press) : narrated(scene, press);
-      words.addAll(said);
-      if (HandoutMoments.advances(scene, press)) {
-        captionEnd = words.size();
-        hasBegun = true;
-      }
-      if (is(press, "ask") && press.has("question")) {
-        int place = press.path("question").asInt();
-        // Before the first step, a picture would show only the initial values.
-        var figures = hasBegun ? List.of(picture.at(press)) : List.<HandoutFigure>of();
-        var json = scene.path("questions").path(place);
-        questions.add(
-            new Question(place, heading, context(told, board(scene, press)), figures, json));
-        if (!hasQuiz) {
-          var choices = json.path("choices").valueStream().map(PageHandout::lettered);
-          words.add(new Words("p", "", choices.collect(Collectors.joining(EM_SPACE))));
-        }
+      boolean isAsking = is(press, "ask");
+      var choices = scene.path("questions").path(press.path("question").asInt(-1)).path("choices");
+      if (isAsking) {
+        words.add(question(press.path("words").asString(), choices));
       } else {
-        told.addAll(said);
+        words.addAll(hasWords ? written(press) : narrated(scene, press));
+      }
+      if (HandoutMoments.advances(scene, press)) {
+        captionEnd = words.size() - (isAsking ? 1 : 0);
       }
       var figure = moments.presses().contains(press) ? picture.at(press) : null;
-      if (figure != null && shown.add(figure)) {
+      if (figure != null && (shown.add(figure) || isAsking)) {
         passages.add(passage(words, captionEnd, figure));
         words.clear();
         captionEnd = 0;
       }
+      if (isAsking) {
+        flush(passages, words);
+        captionEnd = 0;
+        html.append("<hr>\n");
+        addAnswer(choices);
+      }
     }
-    html.append("<section>").append(element("h2", "", heading));
-    addPassages(passages);
-    html.append(html(words));
+    flush(passages, words);
     if (moments.omitted() > 0) {
       html.append(element("p", "status", text("omitted", moments.omitted())));
     }
     html.append("</section>\n");
   }
 
+  /// Writes some passages and the words after them, and empties both lists.
+  private void flush(List<Passage> passages, List<Words> words) {
+    addPassages(passages);
+    html.append(html(words));
+    passages.clear();
+    words.clear();
+  }
+
   /// Returns the author's words for a press, if any. The style is their kind.
   private static List<Words> written(JsonNode press) {
     return press.has("words") && !is(press, "scene")
-        ? List.of(new Words("p", press.path("kind").asString(), press.path("words").asString()))
+        ? List.of(new Words(press.path("kind").asString(), press.path("words").asString()))
         : List.of();
   }
 
@@ -178,12 +154,13 @@ final class PageHandout {
     var step = press.path("step").asString();
     var result = Track.at(scene.path("captions"), press.path("time").asLong()).asString("");
     var text = result.isEmpty() ? step : step + " – " + Direction.isolated(result);
-    return step.isEmpty() ? List.of() : List.of(new Words("p", "step", text));
+    return step.isEmpty() ? List.of() : List.of(new Words("step", text));
   }
 
-  private static Words board(JsonNode scene, JsonNode press) {
-    var lines = scene.path("boards").path(press.path("board").asInt(-1)).valueStream();
-    return new Words("pre", "", lines.map(JsonNode::asString).collect(Collectors.joining("\n")));
+  private static Words board(JsonNode lines) {
+    var text = lines.valueStream().map(JsonNode::asString).collect(Collectors.joining("\n"));
+    // HTML drops a line break that follows the start of a pre element.
+    return new Words("", text, element("pre", "", "\n" + LinkedText.html(text)));
   }
 
   /// @param captionEnd how many of the words reach up to the step that is pictured
@@ -191,7 +168,7 @@ final class PageHandout {
     var before = new ArrayList<>(words.subList(0, captionEnd));
     if (captionEnd > 0 && before.getLast().style.equals("step")) {
       var caption = before.removeLast();
-      before.add(new Words(caption.tag, "caption", caption.text));
+      before.add(new Words("caption", caption.text));
     }
     return new Passage(before, figure, List.copyOf(words.subList(captionEnd, words.size())));
   }
@@ -237,79 +214,32 @@ final class PageHandout {
                 html(passage.comments())));
   }
 
-  /// Returns a scene's opening words, which usually state its rule, the latest words and the board.
-  private static String context(List<Words> told, Words board) {
-    var words = new ArrayList<>(last(told, MAX_CONTEXT));
-    if (told.size() > MAX_CONTEXT + 1) {
-      words.addFirst(new Words("p", "", "[…]"));
+  private Words question(String text, JsonNode choices) {
+    var block = new Words("ask", text).html;
+    if (!choices.isEmpty()) {
+      questions++;
+      block =
+          element("h3", "", text("question", questions))
+              + block
+              + html(choices.valueStream().map(it -> new Words("", lettered(it))).toList())
+              + "<a class=\"onward\" href=\"#answer-%s\">%s</a>"
+                  .formatted(questions, text("answer", questions));
     }
-    if (told.size() > MAX_CONTEXT) {
-      words.addFirst(told.getFirst());
-    }
-    var text =
-        words.stream().map(it -> Direction.isolated(it.text)).collect(Collectors.joining(" "));
-    return new Words("p", "context", text).html() + (board.text.isEmpty() ? "" : board.html());
+    return new Words("", text, element("div", "question", block));
   }
 
-  /// A scene's later question shows the result of its earlier one. To keep them apart, the first
-  /// questions of all scenes come first.
-  private void addQuiz() {
-    questions.sort(Comparator.comparingInt(Question::place));
-    var scenes = page.path("scenes");
-    boolean followsResult = !scenes.path(scenes.size() - 1).path("questions").isEmpty();
-    html.append("<section id=\"questions\"%s>".formatted(followsResult ? " class=\"apart\"" : ""));
-    html.append(element("h2", "", text("questions")));
-    var explained = new HashSet<String>();
-    for (int number = 1; number <= questions.size(); number++) {
-      addQuestion(questions.get(number - 1), number, explained);
+  /// Marks and explains the choices of the latest question, if it has any.
+  private void addAnswer(JsonNode choices) {
+    if (choices.isEmpty()) {
+      return;
     }
-    html.append("</section>\n");
-  }
-
-  private void addAnswers() {
-    html.append("<section id=\"answers\"%s>".formatted(hasQuiz ? " class=\"apart\"" : ""));
-    html.append(element("h2", "", text("answers"))).append("<div>");
-    for (int number = 1; number <= questions.size(); number++) {
-      addAnswer(questions.get(number - 1).json, number);
-    }
-    html.append("</div></section>\n");
-  }
-
-  private void addQuestion(Question question, int number, Set<String> explained) {
-    boolean isBeside = question.figures.stream().anyMatch(HandoutFigure::fitsColumn);
-    html.append(
-        "<div class=\"question passage%s\" id=\"question-%s\"><div>"
-            .formatted(isBeside ? " beside" : "", number));
-    html.append(
-        element(
-            "h3",
-            "",
-            text("question", number) + " " + element("small", "", "· " + question.scene)));
-    html.append(question.context).append("</div>");
-    question.figures.forEach(figure -> html.append(figure.html(shared, explained)));
-    html.append("<div>")
-        .append(new Words("p", "ask", question.json.path("text").asString()).html());
-    html.append("<div class=\"choices\">");
-    question
-        .json
-        .path("choices")
-        .forEach(it -> html.append(new Words("p", "", lettered(it)).html()));
-    html.append("</div>")
-        .append(element("p", "onward", link("answer-" + number, text("to_answer", number))))
-        .append("</div></div>\n");
-  }
-
-  private void addAnswer(JsonNode question, int number) {
-    html.append("<div class=\"answer\" id=\"answer-%s\">".formatted(number));
-    if (hasQuiz) {
-      html.append(element("h3", "", link("question-" + number, text("question", number))));
-    }
-    html.append(new Words("p", "ask", question.path("text").asString()).html());
-    for (var choice : question.path("choices")) {
+    html.append("<div class=\"answer\" id=\"answer-%s\">".formatted(questions));
+    html.append(element("h3", "", text("answer", questions)));
+    for (var choice : choices) {
       boolean isRight = choice.path("isRight").asBoolean();
-      var verdict = new Words("b", "", (isRight ? "✓ " : "✗ ") + lettered(choice));
-      var why = new Words("span", "", choice.path("why").asString());
-      html.append(element("p", isRight ? "right" : "wrong", verdict.html() + " " + why.html()));
+      var verdict = element("b", "", LinkedText.html((isRight ? "✓ " : "✗ ") + lettered(choice)));
+      var why = element("span", "", LinkedText.html(choice.path("why").asString()));
+      html.append(element("p", isRight ? "right" : "wrong", verdict + " " + why));
     }
     html.append("</div>\n");
   }
@@ -333,10 +263,6 @@ final class PageHandout {
 
   private static String text(String key, Object... arguments) {
     return SvgSurface.escaped(TEXTS.get(key, arguments));
-  }
-
-  private static String link(String id, String content) {
-    return "<a href=\"#%s\">%s</a>".formatted(id, content);
   }
 
   /// Returns an element around some HTML, or nothing if it would be empty.

@@ -25,7 +25,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   private static final double PADDING = 0.5;
   private static final double GAP = 0.2;
 
-  /// The most of the width that the names take.
+  /// The most of the width that the column of names takes. A longer name moves the rest of its row.
   private static final double NAME_SHARE = 0.3;
 
   private record Placed(Cell cell, Box box) {}
@@ -68,15 +68,17 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   }
 
   private List<Band> bands() {
-    double names = table.rows().stream().mapToDouble(it -> widthOf(name(it))).max().orElse(0);
+    var widths = table.rows().stream().mapToDouble(it -> widthOf(name(it)));
+    double names = widths.filter(it -> it <= NAME_SHARE * width).max().orElse(0);
     double values = table.rows().stream().mapToDouble(it -> widthOf(it.value())).max().orElse(0);
     var bands = new ArrayList<Band>();
     double top = 1;
     for (var row : table.rows()) {
       var cells = new ArrayList<Placed>();
       cells.add(placed(new Cell(name(row), Fate.OPEN), GAP * font, top));
-      cells.add(placed(new Cell(row.value(), Fate.OPEN), GAP * font + names, top));
-      var left = GAP * font + names + (row.value().isEmpty() ? 0 : GAP * font + values);
+      var left = GAP * font + Math.max(names, widthOf(name(row)));
+      cells.add(placed(new Cell(row.value(), Fate.OPEN), left, top));
+      left += row.value().isEmpty() ? 0 : GAP * font + values;
       bands.add(flow(cells, parts(row), left, top));
       top = bands.getLast().box().bottom() + 1;
     }
@@ -124,9 +126,8 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   }
 
   /// A side of one node is known by that node.
-  private String name(Row row) {
-    var name = row.nodes().matches("[\\p{L}\\p{N}]+") ? row.nodes() : row.name();
-    return TextWidth.shortened(name, font, NAME_SHARE * width);
+  private static String name(Row row) {
+    return row.nodes().matches("[\\p{L}\\p{N}]+") ? row.nodes() : row.name();
   }
 
   private double widthOf(String text) {

@@ -3,6 +3,8 @@ package hearsay.ui.export.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.Sweep;
+import hearsay.base.text.Texts;
+import hearsay.journal.merge.MergeTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,6 +91,11 @@ class HandoutPageTest {
       })()
       """;
 
+  /// Lists the texts between the forced page breaks, with those of the pictures.
+  private static final String SHEETS =
+      "document.querySelector('#handout').innerHTML.split('<hr>').map(it => it.replace(/<[^>]*>/g,"
+          + " ' ').replaceAll('&lt;', '<').replaceAll('&gt;', '>'))";
+
   @TempDir private Path directory;
   @AutoClose private Browser browser;
 
@@ -123,10 +130,10 @@ class HandoutPageTest {
     // Chromium on Android ends a first round of printing before the real one.
     browser.value("['beforeprint', 'afterprint'].forEach(it => dispatchEvent(new Event(it)))");
 
-    // The text, the questions and the answers each begin a page.
+    // Each of the three questions ends a page.
     var sizes = Pattern.compile("/MediaBox \\[([^]]*)]");
     assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
-        .hasSize(3)
+        .hasSize(4)
         .containsOnly("0 0 612 792");
     browser.press("Control");
     assertThat(sizes.matcher(browser.print()).results().map(it -> it.group(1)))
@@ -135,33 +142,50 @@ class HandoutPageTest {
   }
 
   @Test
-  void questionsFollowTheTextAndTheirAnswersStandOnlyAtTheEnd() throws Exception {
+  void eachAnswerBeginsTheSheetAfterItsQuestion() throws Exception {
     read(browser.export(LECTURE));
 
-    assertThat(String.join(" ", texts("section:not(#answers)")))
-        .containsSubsequence("It counts.", "B: <u>One</u>")
-        .doesNotContain("Because", "Since", "As each", "✓", "✗");
-    assertThat(texts("section:last-of-type .answer"))
+    assertThat(browser.list(SHEETS))
         .satisfiesExactly(
-            it -> assertThat(it).containsSubsequence("1", "✗ A", "both", "✓ B", "look the same"),
-            it -> assertThat(it).containsSubsequence("2", "✓ A", "As each", "✗ B", "ignored"),
-            it -> assertThat(it).containsSubsequence("3", "✓ A", "is new", "✗ B", "returns"));
+            it -> assertThat(it).contains("B: <u>One</u>").doesNotContain("Because", "✓", "agree"),
+            it ->
+                assertThat(it)
+                    .containsSubsequence("✗ A", "both", "✓ B", "look the same", "They agree on 1.")
+                    .containsSubsequence("keep the higher version", "another like?", "B: Three")
+                    .doesNotContain("Since", "It is 2."),
+            it -> assertThat(it).contains("It is 2.", "B: Nothing").doesNotContain("As each"),
+            it -> assertThat(it).containsSubsequence("✓ A", "As each", "It counts."));
     assertThat(each(".question", "it.querySelector('a').hash"))
         .isEqualTo(each(".answer", "'#' + it.id"));
-    assertThat(each(".answer", "it.querySelector('a').hash"))
-        .isEqualTo(each(".question", "'#' + it.id"));
+  }
+
+  /// The answer is 77.
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "right: A\nwrong: B\nn2+7",
+        "right: A\nwrong: B\nboard: 77\nsay: Look.",
+        "right: A\nwrong: B\ncaption: It is 77.\nn2+7",
+        "right: A\nwrong: B\nask: Why 77?\nright: A\nwrong: B",
+        "right: A | It makes 77.\nwrong: B",
+        "say: It is 77.",
+        "scene: Why 77\nnodes 2\nn1+1"
+      })
+  void nothingAfterAQuestionIsOnItsSheet(String rest) throws Exception {
+    read(browser.export("scene: One\nnodes 2; manual off\nn1+70\nask: How many?\n" + rest));
+
+    var sheets = browser.list(SHEETS);
+    assertThat(sheets.getFirst()).contains("How many?", "70").doesNotContain("77");
+    assertThat(sheets.get(1)).contains("77");
   }
 
   @Test
-  void aQuestionHasItsWordsBoardAndPictureButNotItsResult() throws Exception {
-    read(browser.export(LECTURE));
+  void aMergeTableHasItsWholeNames() throws Exception {
+    var steps = "A+1; B+1; split Upper Northumberland: A B | Down: C D; A+2; C+1; D+1; heal all";
+    read(browser.export("names A B C D; manual off\ncaption: Healed.\n" + steps));
 
-    assertThat(texts("#question-3"))
-        .singleElement()
-        .asString()
-        .contains("Two likes", "Both click at once.", "keep the higher version", "another like?")
-        .doesNotContain("It is 2.");
-    assertThat(texts("#question-3 .value")).containsExactly("1", "1");
+    assertThat(pictured("Healed.", "text"))
+        .contains("Upper Northumberland", Texts.of(MergeTable.class).get("row.maximum"));
   }
 
   @Test
@@ -201,15 +225,15 @@ class HandoutPageTest {
   }
 
   @Test
-  void aShortDemoFitsOnOnePageWithItsAnswerLast() throws Exception {
+  void aShortDemoHasOnePageForItsQuestionAndOneForItsAnswer() throws Exception {
     read(browser.export(PARTITION));
 
     assertThat(texts("figure")).hasSize(5);
-    assertThat(String.join(" ", texts("section:not(#answers)")))
-        .containsSubsequence("will the replicas show?", "A: 6", "B: 4", "The link is back.")
-        .doesNotContain("says nothing", "replaces the other.", "✓", "✗");
-    assertThat(texts("section:last-of-type .right b")).containsExactly("✓ B: 4");
-    assertThat(Pattern.compile("/MediaBox").matcher(browser.print()).results()).hasSize(1);
+    assertThat(browser.list(SHEETS).getFirst())
+        .containsSubsequence("will the replicas show?", "A: 6", "B: 4")
+        .doesNotContain("The link is back.", "says nothing", "replaces the other.", "✓", "✗");
+    assertThat(texts(".right b")).containsExactly("✓ B: 4");
+    assertThat(Pattern.compile("/MediaBox").matcher(browser.print()).results()).hasSize(2);
   }
 
   @Test
