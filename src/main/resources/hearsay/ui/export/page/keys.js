@@ -57,9 +57,11 @@ function scrollByKey({ key, target }) {
   return pane.scrollTop !== before;
 }
 
-// Whether the control that has the focus needs a key. None needs Page Down or Page Up.
+// Whether the control that has the focus needs a key. None needs Page Down or Page Up, and a choice
+// that is picked or locked does not need Space.
 function isOwnKey({ key, target }) {
-  if (target.matches('button')) return key === ' ';
+  if (target.matches('button'))
+    return key === ' ' && !target.matches('#choices :is([aria-pressed=true], [aria-disabled=true])');
   if (target.matches('select')) return /^(ArrowUp|ArrowDown|Home|End)$/.test(key);
   return target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
 }

@@ -31,7 +31,7 @@ function show() {
   byId('view').hidden = !press.scene.canSwitch || press.stage === 'inside';
   if (isNew(byId('view'), stageOf(press))) byId('view').value = stageOf(press);
   score.hidden = !isEndShown;
-  byId('resume').hidden = !offered?.press.index || press.index > 0 || isEndShown;
+  byId('resume').hidden = !offered?.press.index || press.index > SLIPS || isEndShown;
   message.inert = isEndShown;
   byId('main').inert = byId('legend').inert = isEndShown && questions.length > 0;
   drawSlide(press, time, { isMoving: Boolean(motion), stage: stageOf(press) });
@@ -93,15 +93,6 @@ function jump(moment, next = null) {
 function setAddress(fragment, place = history.state?.place) {
   const visit = { place, unsaved, locked: [...locked].map(it => it.anchor) };
   attempt(() => history.replaceState(visit, '', location.href.split('#')[0] + fragment));
-}
-
-// Whether the reader has moved. Merely opening the page does not replace the last visit's place.
-let hasMoved = false;
-
-function keepPlace(target, fragment) {
-  const place = data.isStory ? placeOf(target, isEndShown) : null;
-  if (place && target.index > 0 && (hasMoved || !offered)) store(PLACE_KEY, place);
-  setAddress(fragment, place);
 }
 
 function goToPlace(place) {
@@ -176,6 +167,7 @@ const canPick = () => isAsking() && !answerTo(questionOf(press)).isFixed;
 function pick(index) {
   if (!canPick() || !questionOf(press).choices[index]) return;
   setPick(press, index);
+  offered = undefined;
   keepPlace(press, '#step=' + press.index);
   show();
 }
@@ -339,4 +331,3 @@ setPaper('slides');
 readAnswers();
 for (const it of questions) if (it.storedKey && it.storedKey !== it.key) writeAnswer(it, {});
 followAddress();
-hasMoved = true;

@@ -2,7 +2,7 @@
 // visit.
 const PLACE_KEY = keyOf('place');
 
-// How many presses a place names. If an edit removes the reader's own, an earlier one stands in.
+// How many presses a place names on either side, in case an edit changes the reader's own.
 const TRAIL = 12;
 
 // The questions that the reader is trying again. Back and Next then stop only at their presses.
@@ -21,17 +21,40 @@ const placeOf = (press, isEnd) => ({
     .slice(Math.max(0, press.index + 1 - TRAIL), press.index + 1)
     .reverse()
     .map(anchorOf),
+  ahead: presses.slice(press.index + 1, press.index + 1 + TRAIL).map(anchorOf),
   retried: retried.map(it => it.anchor),
   isEnd,
 });
 
+// A press that has been rewritten is as far from the last unchanged one as before. If presses have
+// been removed there, that unchanged one stands in.
+function pressOf({ trail, ahead = [] }) {
+  const behind = trail.findIndex(pressAt),
+    known = pressAt(trail[behind]);
+  const later = ahead.map(pressAt),
+    between = later.findIndex(it => it?.index > known.index);
+  const latest = between < 0 ? presses.length - ahead.length : later[between].index - between;
+  return known.index + behind < latest ? presses[known.index + behind] : known;
+}
+
 // Returns what a stored place means in the lecture as it is now, if anything.
 function locate(place) {
   const isEnd = place?.isEnd;
-  const press = isEnd ? presses.at(-1) : attempt(() => place.trail.map(pressAt).find(Boolean));
+  const press = isEnd ? presses.at(-1) : attempt(() => pressOf(place));
   const again = questionsAt(place?.retried);
   return press && { press, isEnd, retried: questions.filter(it => again.includes(it)) };
 }
 
-// The place of the last visit, which the first press offers until it is taken.
+// The place of the last visit. It stays stored and on offer until the reader reaches it, picks a
+// choice, or has seen more presses than slips of a finger would explain.
 let offered = locate(stored(PLACE_KEY));
+const SLIPS = 5;
+const visited = new Set();
+
+function keepPlace(target, fragment) {
+  const place = data.isStory ? placeOf(target, isEndShown) : null;
+  const isReached = target === offered?.press && isEndShown === Boolean(offered.isEnd);
+  if (isReached || visited.add(target).size > 1 + SLIPS) offered = undefined;
+  if (place && target.index > 0 && !offered) store(PLACE_KEY, place);
+  setAddress(fragment, place);
+}

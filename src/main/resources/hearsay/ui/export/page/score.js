@@ -68,7 +68,6 @@ function fillEnd() {
   const ways = [
     missed.length > 0 && action('retry', say['score.retry'], () => retry(missed)),
     ...onwardLinks(),
-    action('end-handout', say.handout, () => printAs('handout')),
   ];
   const parts = [
     named('end', html('p', say.end)),

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A reader's place and answers, over visits, tabs and the teacher's edits.
@@ -102,7 +103,7 @@ class KeptWorkPageTest {
   }
 
   @Test
-  void thePlaceFollowsItsPressOrElseTheOneBefore() throws Exception {
+  void thePlaceFollowsItsPressOrElseTheOneBeforeIt() throws Exception {
     browser.open(page, "#step=7");
 
     publish(TITLE + "scene: New\nsay: Hello.\n" + SECOND + FIRST);
@@ -112,8 +113,43 @@ class KeptWorkPageTest {
     publish(TITLE + FIRST + "say: More.\n" + SECOND.replace("So.", "Thus."));
     browser.open(page, "");
     browser.tap("#resume");
-    press(">");
     assertThat(browser.texts("#title, #words")).containsExactly("Second", "Thus.");
+
+    publish(TITLE + FIRST + SECOND.replace("say: So.\n", "") + "scene: Third\nsay: End.");
+    browser.reload();
+    assertThat(browser.texts("#title, #step")).containsExactly("Second", "n1+1");
+  }
+
+  @Test
+  void aCorrectedSentenceKeepsItsReaderAndTheAnswer() throws Exception {
+    browser.open(page, "");
+    press("> b > >");
+
+    publish(TITLE + FIRST.replace("So.", "Thus.") + SECOND.replace("Second", "Last"));
+    browser.open(page, "");
+    browser.tap("#resume");
+
+    assertThat(browser.text("#words")).isEqualTo("Thus.");
+    assertThat(browser.text("#choices .wrong")).contains("No");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ">, 7",
+    "> > >, 7",
+    "> PageUp > PageUp > PageUp >, 7",
+    "> a, 1",
+    "> > > > > >, 6",
+  })
+  void thePlaceOutlastsSlipsButNotANewReading(String keys, int step) throws Exception {
+    browser.open(page, "#step=7");
+    browser.open(page, "");
+    press(keys);
+    assertThat(browser.texts("#resume")).hasSize(step == 7 ? 1 : 0);
+
+    browser.open(page, "");
+    browser.tap("#resume");
+    assertThat(browser.value("press.index")).isEqualTo(String.valueOf(step));
   }
 
   @Test

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A lecture with a title, boards, captions and choices, as a reader without a lecturer meets it.
@@ -357,6 +358,32 @@ class QuizPageTest {
     assertThat(browser.text("#keys")).doesNotContain("A–C");
   }
 
+  @Test
+  void spaceGoesOnFromAChoiceThatIsPicked() throws Exception {
+    browser.open(page, "#step=2");
+    browser.value("byId('choices').firstChild.focus()");
+    browser.enter();
+
+    browser.press(" ");
+    browser.press(" ");
+
+    assertThat(browser.value("press.index")).isEqualTo("4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"390, 664, 2", "844, 390, 2", "320, 568, 0", "667, 375, 0"})
+  void aPhoneOffersTheHandoutBeforeTheEnd(int width, int height, int step) throws Exception {
+    browser.resize(width, height);
+    browser.open(page, "#step=" + step);
+    browser.value("window.print = () => (window.printed = document.documentElement.className)");
+
+    assertThat(browser.value("byId('print-handout').checkVisibility()")).isEqualTo("true");
+    browser.tap("#print-handout");
+
+    assertThat(browser.value("printed")).contains("prints-handout");
+    assertThat(browser.value("slide.scrollWidth <= innerWidth")).isEqualTo("true");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"light", "dark"})
   void theScoreAndASecondTryAreAccessibleOnAPhone(String colours) throws Exception {
@@ -367,7 +394,7 @@ class QuizPageTest {
     press("a End PageDown");
     assertThat(browser.accessibilityViolations()).isEmpty();
     browser.value("window.print = () => (window.printed = document.documentElement.className)");
-    browser.tap("#end-handout");
+    browser.tap("#print-handout");
     assertThat(browser.value("printed")).contains("prints-handout");
 
     browser.tap("#retry");
