@@ -35,6 +35,7 @@ import hearsay.story.StoryFile;
 import hearsay.ui.export.page.PageExport;
 import hearsay.ui.export.page.PageOptions;
 import hearsay.ui.export.picture.PictureExport;
+import hearsay.ui.export.picture.Subtitles;
 import hearsay.ui.model.format.PointInTime;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import hearsay.ui.spacetime.layout.Labelling;
@@ -116,6 +117,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
 
   /// The titles of the lecture and the scene that have been read; empty if there are none.
   private String storyTitle = "";
+
+  private Subtitles subtitles = Subtitles.NONE;
 
   @Override
   public void declare(CommandFiles files) {
@@ -285,7 +288,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
                 .map(Direction::isolated)
                 .collect(Collectors.joining(" · "));
         var played = StoryRecorder.record(story, settings(story));
-        if (format != ExportFormat.HTML && part.cues().stream().anyMatch(Cue::hasWords)) {
+        subtitles = new Subtitles(part.presses(), part.steps(), 0);
+        if (format.isText() && part.cues().stream().anyMatch(Cue::hasWords)) {
           note(CommandTexts.get("export.words", format.word()));
         }
         // A bookmark marks the end of a step, so in a picture its name would cover the next one.
@@ -360,7 +364,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
             OffscreenDiagramView.DisplayOptions.DEFAULT.withLabels(
                 Labelling.of(labels == null ? EventLabels.NONE : labels, isBlank)),
             isPlain ? null : storyTitle.isEmpty() ? baseName() : storyTitle,
-            isStory() || isRecordedStory(recording));
+            isStory() || isRecordedStory(recording),
+            subtitles);
     var drawn =
         switch (view) {
           case DIAGRAM -> PictureExport.View.DIAGRAM;

@@ -189,8 +189,9 @@ public final class LabViewModel implements AutoCloseable {
     return model;
   }
 
-  /// Creates the view model of a recording that is shown beside the main view.
-  static LabViewModel ofRecordingBeside(ClusterSettings defaults) {
+  /// Creates the view model of a recording beside the main view, or in an export. The caller sets
+  /// its [#presentation].
+  public static LabViewModel ofRecordingBeside(ClusterSettings defaults) {
     return new LabViewModel(
         new RunController(defaults), null, /* isBeside= */ true, LabSettings.DEFAULT);
   }

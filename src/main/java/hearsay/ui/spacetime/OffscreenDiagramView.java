@@ -149,6 +149,11 @@ public final class OffscreenDiagramView {
     pane.show(frame(at), colors, 1);
   }
 
+  /// Like [#show], but leaves out those events.
+  public void showUpTo(long at) {
+    pane.show(frame(DiagramReader.readAll(journal, at), at), colors, 1);
+  }
+
   /// Returns the last event before journal position `at`, if the labels are clocks.
   public Optional<LabelledEvent> latestEvent(long at) {
     return ClockText.latest(
@@ -156,6 +161,10 @@ public final class OffscreenDiagramView {
   }
 
   public DiagramFrame frame(long at) {
+    return frame(index, at);
+  }
+
+  private DiagramFrame frame(DiagramIndex index, long at) {
     var position = Math.clamp(at, Math.min(from + 1, index.end()), index.end());
     index.classifyInFlight(journal.snapshotAt(position));
     return DiagramLayout.frame(

@@ -66,6 +66,17 @@ class StoryPictureTest {
         .hasSizeGreaterThanOrEqualTo(4);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"graph", "diagram"})
+  void animationGivesTimeToReadTheWordsAndReportsOnlyABoard(String view) throws IOException {
+    var story = "nodes 2\nboard: Plan\nn1+1\nsay: " + "Read this. ".repeat(8);
+
+    var gif = export(story, "gif", "--view=" + view, "--width=400", "--height=300");
+
+    assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 500).hasSize(1);
+    assertThat(err.toString().strip()).endsWith(Texts.of(PictureExport.class).get("boardless"));
+  }
+
   @Test
   void animationOfARangeLeavesOutTheOtherSteps() throws IOException {
     var story = "nodes 2" + "; n1+1".repeat(6);

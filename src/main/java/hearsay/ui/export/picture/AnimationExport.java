@@ -4,10 +4,12 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.Recording;
 import hearsay.journal.series.QuickRun;
 import hearsay.journal.steps.RunStart;
+import hearsay.journal.steps.StepLog;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.draw.PngWriter;
+import hearsay.ui.export.picture.Subtitles.Subtitle;
 import hearsay.ui.model.history.Playback;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,7 +24,7 @@ import javafx.scene.image.Image;
 
 /// The renderer of animated exports. Recordings play in real time, except that long recordings are
 /// sped up and quick gossip rounds and a [QuickRun] are slowed down. A story plays one [StepShot]
-/// after another, and takes as long as they need.
+/// after another, and takes as long as they and its [Subtitles] need.
 final class AnimationExport {
   static final long MAX_MILLIS = 20_000;
 
@@ -128,7 +130,8 @@ final class AnimationExport {
 
   private byte[] renderGraph(PictureExport.Format format, DoubleConsumer progress)
       throws IOException {
-    var graph = FxThread.get(() -> new OffscreenGraph(recording, view, options));
+    var graph =
+        FxThread.get(() -> new OffscreenGraph(recording, view, options, /* isStill= */ false));
     // A rehearsal without the graph is quick, and finds the longest words and the frame count.
     var words = new ArrayList<PictureFrame.Words>();
     play(graph, _ -> words.add(FxThread.get(graph::words)));
@@ -158,15 +161,43 @@ final class AnimationExport {
 
   private void play(OffscreenGraph graph, Camera camera) throws IOException {
     FxThread.run(() -> graph.seek(from, 0));
-    camera.take(shots.isEmpty() ? FRAME_CENTIS : HOLD_CENTIS);
+    rest(opening(), graph, camera);
     if (shots.isEmpty()) {
+      camera.take(FRAME_CENTIS);
       playByClock(graph, camera);
     }
     for (var shot : shots) {
       play(shot, graph, camera);
     }
     FxThread.run(() -> graph.seek(options.to(), 0));
-    camera.take(shots.isEmpty() ? LAST_CENTIS : HOLD_CENTIS + LAST_CENTIS);
+    camera.take(LAST_CENTIS);
+  }
+
+  private static void rest(List<Subtitle> subtitles, OffscreenGraph graph, Camera camera)
+      throws IOException {
+    for (var subtitle : subtitles) {
+      FxThread.run(() -> graph.show(subtitle));
+      camera.take(subtitle.centis());
+    }
+  }
+
+  /// Returns what is shown before anything moves.
+  private List<Subtitle> opening() {
+    var subtitles = options.subtitles();
+    if (shots.isEmpty()) {
+      var taken = StepLog.of(recording.journal()).stream().filter(it -> it.begin() < from);
+      return subtitles.after((int) taken.count(), "");
+    }
+    var first = shots.getFirst();
+    var said = subtitles.after(first.number() - 1, "");
+    return said.isEmpty() || first.step().begin() < from ? List.of(subtitles.during(first)) : said;
+  }
+
+  /// Returns what is shown while the picture rests after a step.
+  private List<Subtitle> after(StepShot shot) {
+    var said = options.subtitles().after(shot.number(), shot.label());
+    boolean isCutShort = shot.next() == options.to() && !shot.isOver();
+    return said.isEmpty() || isCutShort ? List.of(options.subtitles().during(shot)) : said;
   }
 
   private void playByClock(OffscreenGraph graph, Camera camera) throws IOException {
@@ -183,6 +214,7 @@ final class AnimationExport {
   }
 
   private void play(StepShot shot, OffscreenGraph graph, Camera camera) throws IOException {
+    FxThread.run(() -> graph.show(options.subtitles().during(shot)));
     FxThread.run(() -> graph.play(shot.step()));
     long gossipFrames = shot.playedMillis() / (10 * FRAME_CENTIS);
     var slow = (double) shot.recordedMillis() / shot.playedMillis();
@@ -197,24 +229,30 @@ final class AnimationExport {
       }
     }
     FxThread.run(graph::finishStep);
-    if (shot.next() < options.to()) {
-      camera.take(HOLD_CENTIS);
+    if (shot.next() == options.to()) {
+      FxThread.run(() -> graph.seek(options.to(), 0));
     }
+    rest(after(shot), graph, camera);
   }
 
   /// A frame of the diagram.
-  private record Still(long position, int centis) {}
+  private record Still(long position, int centis, Subtitle subtitle) {}
 
   private byte[] renderDiagram(PictureExport.Format format, DoubleConsumer progress)
       throws IOException {
     var stills = stills();
     var samples = samplePositions();
     var positions = Stream.concat(stills.stream().map(Still::position), samples.stream()).toList();
-    var diagram = FxThread.get(() -> new OffscreenDiagram(recording, options, positions));
-    try (var file = writer(format, diagram::at, samples)) {
+    var subtitles = stills.stream().map(Still::subtitle).distinct().toList();
+    var diagram =
+        FxThread.get(() -> new OffscreenDiagram(recording, options, positions, subtitles));
+    try (var file = writer(format, at -> diagram.at(at, subtitles.getFirst()), samples)) {
       for (var frame = 0; frame < stills.size(); frame++) {
         var still = stills.get(frame);
-        add(file, FxThread.get(() -> diagram.at(still.position()).snapshot(null)), still.centis());
+        add(
+            file,
+            FxThread.get(() -> diagram.at(still.position(), still.subtitle()).snapshot(null)),
+            still.centis());
         progress.accept((double) frame / stills.size());
       }
       return file.bytes();
@@ -223,26 +261,31 @@ final class AnimationExport {
 
   private List<Still> stills() {
     var stills = new ArrayList<Still>();
+    opening().forEach(it -> stills.add(new Still(from, it.centis(), it)));
+    var opened = stills.isEmpty() ? Subtitle.NARRATION : stills.getLast().subtitle();
     if (!shots.isEmpty()) {
-      stills.add(new Still(from, HOLD_CENTIS));
       for (var shot : shots) {
         long gossipFrames = shot.playedMillis() / (10 * FRAME_CENTIS);
-        stills.addAll(byClock(Math.max(from, shot.step().begin()), shot.settled(), gossipFrames));
-        stills.add(new Still(shot.next(), TAIL_FRAMES * FRAME_CENTIS + HOLD_CENTIS));
+        var during = options.subtitles().during(shot);
+        stills.addAll(
+            byClock(Math.max(from, shot.step().begin()), shot.settled(), gossipFrames, during));
+        stills.add(new Still(shot.next(), TAIL_FRAMES * FRAME_CENTIS, during));
+        after(shot).forEach(it -> stills.add(new Still(shot.next(), it.centis(), it)));
       }
     } else if (changes.isEmpty()) {
-      stills.addAll(byClock(from, options.to(), frames));
+      stills.addAll(byClock(from, options.to(), frames, opened));
     } else {
       var centis = (int) Math.min(100, MAX_MILLIS / 10 / (changes.size() + 2));
-      stills.add(new Still(from, centis));
-      changes.forEach(position -> stills.add(new Still(position, centis)));
+      stills.add(new Still(from, centis, opened));
+      changes.forEach(position -> stills.add(new Still(position, centis, opened)));
     }
-    stills.add(new Still(options.to(), LAST_CENTIS));
+    var last = stills.isEmpty() ? opened : stills.getLast().subtitle();
+    stills.add(new Still(options.to(), LAST_CENTIS, last));
     return stills;
   }
 
   /// Returns `count` frames of a journal range, evenly spaced in time.
-  private List<Still> byClock(long first, long end, long count) {
+  private List<Still> byClock(long first, long end, long count, Subtitle subtitle) {
     var entries = recording.journal().read(first, (int) (end - first));
     long total = Math.max(1, duration(recording.journal(), first, end));
     var stills = new ArrayList<Still>();
@@ -251,7 +294,7 @@ final class AnimationExport {
       var gap = i == 0 ? 0 : entries.get(i).wallMillis() - entries.get(i - 1).wallMillis();
       passed += Math.clamp(gap, 0, MAX_IDLE_MILLIS);
       while (stills.size() < count && passed * count >= stills.size() * total) {
-        stills.add(new Still(first + i + 1, FRAME_CENTIS));
+        stills.add(new Still(first + i + 1, FRAME_CENTIS, subtitle));
       }
     }
     return stills;

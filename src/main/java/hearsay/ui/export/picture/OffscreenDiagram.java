@@ -4,7 +4,9 @@ import hearsay.journal.Journal;
 import hearsay.journal.file.Recording;
 import hearsay.journal.spacetime.DiagramReader;
 import hearsay.ui.export.picture.PictureFrame.Words;
+import hearsay.ui.export.picture.Subtitles.Subtitle;
 import hearsay.ui.model.narration.StatusFollower;
+import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.util.Collection;
 import java.util.HashMap;
@@ -24,17 +26,28 @@ final class OffscreenDiagram {
   private final Map<Long, Words> words = new HashMap<>();
 
   /// @param positions all journal positions that will be shown
-  OffscreenDiagram(Recording recording, PictureExport.Options options, Collection<Long> positions) {
+  /// @param subtitles likewise; empty for a still picture, whose caption tells the time
+  OffscreenDiagram(
+      Recording recording,
+      PictureExport.Options options,
+      Collection<Long> positions,
+      List<Subtitle> subtitles) {
     journal = recording.journal();
     var look = options.look();
     // A caption has the verdict and the times, and even a title may give the answer away.
     var title = look.labels().isBlank() ? null : options.title();
     caption = title == null ? null : new PictureCaption(title, journal);
+    var said =
+        subtitles.stream()
+            .filter(it -> !it.lines().isEmpty())
+            .map(it -> new Words("", it.lines()))
+            .toList();
     frame = new PictureFrame(caption, options.isDark());
     if (caption != null) {
       var index = DiagramReader.readAll(journal, journal.end());
       frame.addLegend(OffscreenDiagramView.legend(look.filter(), index));
-      List.of("picture-verdict", "picture-detail").forEach(frame::addLine);
+      frame.addLine("picture-verdict");
+      frame.addLine(said.isEmpty() ? "picture-detail" : "picture-story");
     }
     // The importer invents times for a trace that has none.
     var labels = look.labels().forPrint(caption == null && journal.latest().isTraced());
@@ -52,11 +65,11 @@ final class OffscreenDiagram {
                 height);
     var natural = ofSize.apply(options.width(), options.height());
     for (long position : positions) {
-      words.computeIfAbsent(position, _ -> wordsAt(position, natural));
+      words.computeIfAbsent(position, _ -> wordsAt(position, natural, subtitles.isEmpty()));
     }
     var least = caption != null && options.width() == 0 ? OffscreenDiagramView.USUAL_WIDTH : 0;
     var width = Math.max(least, natural.region().getMinWidth());
-    var room = frame.reserve(words.values(), width, options.height());
+    var room = frame.reserve(said.isEmpty() ? words.values() : said, width, options.height());
     var isNatural = width == natural.region().getMinWidth() && room == options.height();
     picture = isNatural ? natural : ofSize.apply(width, room);
     var region = picture.region();
@@ -71,12 +84,13 @@ final class OffscreenDiagram {
     frame.resize(region.getMinWidth(), height);
   }
 
-  private Words wordsAt(long position, OffscreenDiagramView view) {
+  private Words wordsAt(long position, OffscreenDiagramView view, boolean isStill) {
     if (caption == null) {
       return new Words("", List.of());
     }
     var verdict = StatusFollower.at(journal, position, view.latestEvent(position)).text();
-    return new Words(caption.moment(position, 0), List.of(verdict.text(), verdict.detail()));
+    return new Words(
+        isStill ? caption.moment(position, 0) : "", List.of(verdict.text(), verdict.detail()));
   }
 
   String warning() {
@@ -84,8 +98,15 @@ final class OffscreenDiagram {
   }
 
   /// Shows the diagram as it was just before one of its journal positions.
-  Scene at(long position) {
-    picture.show(position);
-    return frame.show(Objects.requireNonNull(words.get(position)));
+  Scene at(long position, Subtitle subtitle) {
+    if (subtitle.shown().hides(Concealed.FUTURE)) {
+      picture.showUpTo(position);
+    } else {
+      picture.show(position);
+    }
+    return frame.show(
+        subtitle.lines().isEmpty()
+            ? Objects.requireNonNull(words.get(position))
+            : new Words("", subtitle.lines()));
   }
 }

@@ -4,12 +4,12 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.file.Recording;
 import hearsay.journal.steps.TakenStep;
 import hearsay.ui.export.picture.PictureFrame.Words;
+import hearsay.ui.export.picture.Subtitles.Subtitle;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.legend.Legend;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.narration.claim.VerdictText;
 import hearsay.ui.model.settings.DetailLevel;
-import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.StageView;
 import hearsay.ui.spacetime.OffscreenDiagramView;
 import java.util.Collection;
@@ -28,11 +28,19 @@ final class OffscreenGraph {
   private final PictureFrame frame;
   private final @Nullable PictureCaption caption;
   private @Nullable GraphView view;
+  private final boolean isStill;
+  private Subtitle subtitle = Subtitle.NARRATION;
   private long nowNanos;
 
-  OffscreenGraph(Recording recording, PictureExport.View shown, PictureExport.Options options) {
+  /// @param isStill whether the caption tells the time
+  OffscreenGraph(
+      Recording recording,
+      PictureExport.View shown,
+      PictureExport.Options options,
+      boolean isStill) {
+    this.isStill = isStill;
     this.options = options;
-    model = new LabViewModel(ClusterSettings.of(1), LabSettings.DEFAULT);
+    model = LabViewModel.ofRecordingBeside(ClusterSettings.of(1));
     model.recordings().show(recording, "");
     model.appearance().levelProperty().set(DetailLevel.EXPLORE);
     model.appearance().darkProperty().set(options.isDark());
@@ -52,7 +60,7 @@ final class OffscreenGraph {
 
   /// Returns the picture of one moment; see [#seek].
   static Scene still(Recording recording, PictureExport.View shown, PictureExport.Options options) {
-    var graph = new OffscreenGraph(recording, shown, options);
+    var graph = new OffscreenGraph(recording, shown, options, /* isStill= */ true);
     graph.seek(options.at(), options.atMillis());
     graph.open(List.of(graph.words()));
     graph.seek(options.at(), options.atMillis());
@@ -73,6 +81,12 @@ final class OffscreenGraph {
   /// @param wallMillis the time since the epoch, or 0 for that of the preceding entry
   void seek(long position, long wallMillis) {
     model.momentLinks().seek(position, wallMillis);
+    advance(0);
+  }
+
+  void show(Subtitle next) {
+    subtitle = next;
+    model.presentation().set(next.shown());
     advance(0);
   }
 
@@ -113,11 +127,14 @@ final class OffscreenGraph {
   }
 
   Words words() {
+    if (!subtitle.lines().isEmpty()) {
+      return new Words("", subtitle.lines());
+    }
     var verdict = model.verdict().verdictProperty();
-    // While a step lingers, the clock runs ahead of the next step's time.
-    long wallMillis = model.timeline().isPlayingStep() ? 0 : model.momentLinks().wallMillis();
     return new Words(
-        caption == null ? "" : caption.moment(position(), wallMillis),
+        caption != null && isStill
+            ? caption.moment(position(), model.momentLinks().wallMillis())
+            : "",
         List.of(
             verdict.map(VerdictText::text).orElse("").getValue(),
             verdict.map(VerdictText::detail).orElse("").getValue(),

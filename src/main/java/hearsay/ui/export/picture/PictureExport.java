@@ -78,7 +78,8 @@ public final class PictureExport {
       long to,
       OffscreenDiagramView.DisplayOptions look,
       @Nullable String title,
-      boolean isStory) {
+      boolean isStory,
+      Subtitles subtitles) {
     /// Throws [IllegalArgumentException] if the size is out of range or `from` is after `to`.
     public Options {
       if (!isSide(width) || !isSide(height)) {
@@ -102,7 +103,8 @@ public final class PictureExport {
           to,
           OffscreenDiagramView.DisplayOptions.DEFAULT,
           null,
-          false);
+          false,
+          Subtitles.NONE);
     }
 
     private static boolean isSide(double length) {
@@ -115,8 +117,8 @@ public final class PictureExport {
   /// Renders the export and replaces the file atomically. Must not run on the JavaFX thread.
   ///
   /// @param progress receives values from 0 to 1
-  /// @return a notice for the user if the positions were clamped, names were abbreviated or a
-  ///   figure will not print well; otherwise empty
+  /// @return a notice for the user if the positions were clamped, names were abbreviated, words
+  ///   were left out or a figure will not print well; otherwise empty
   /// @throws IOException if the recording is empty, or rendering or writing fails
   public static String write(
       Recording recording,
@@ -133,6 +135,11 @@ public final class PictureExport {
     }
     var kept = PictureRange.within(options, journal.begin(), journal.end());
     var notes = new ArrayList<>(List.of(kept.note()));
+    if (options.subtitles().hasWords() && (format == Format.PNG || format == Format.SVG)) {
+      notes.add(TEXTS.get("wordless"));
+    } else if (options.subtitles().hasBoard()) {
+      notes.add(TEXTS.get("boardless"));
+    }
     progress.accept(0);
     try {
       FxThread.start();
@@ -193,9 +200,9 @@ public final class PictureExport {
     return switch (view) {
       case GRAPH, INSIDE -> OffscreenGraph.still(recording, view, options);
       case DIAGRAM -> {
-        var diagram = new OffscreenDiagram(recording, options, List.of(options.at()));
+        var diagram = new OffscreenDiagram(recording, options, List.of(options.at()), List.of());
         notes.add(diagram.warning());
-        yield diagram.at(options.at());
+        yield diagram.at(options.at(), Subtitles.Subtitle.NARRATION);
       }
     };
   }
@@ -215,7 +222,8 @@ public final class PictureExport {
               Math.clamp(wished.to(), begin + 1, end),
               wished.look(),
               wished.title(),
-              wished.isStory());
+              wished.isStory(),
+              wished.subtitles());
       var note = options.equals(wished) ? "" : TEXTS.get("kept", begin, end);
       return new PictureRange(options, note);
     }

@@ -41,8 +41,8 @@ final class PictureFrame {
 
   /// The texts of one moment.
   ///
-  /// @param moment the time in the caption
-  /// @param lines one for each call of [#addLine]
+  /// @param moment the time in the caption; empty in an animation
+  /// @param lines at most one for each call of [#addLine]
   record Words(String moment, List<String> lines) {}
 
   /// @param caption null for none
@@ -152,7 +152,7 @@ final class PictureFrame {
       caption.show(words.moment());
     }
     for (int i = 0; i < lines.size(); i++) {
-      lines.get(i).setText(words.lines().get(i));
+      lines.get(i).setText(i < words.lines().size() ? words.lines().get(i) : "");
     }
   }
 

@@ -7,17 +7,28 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.steps.StepLog;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.verdict.Settling;
+import hearsay.ui.model.steps.StepList;
 import java.util.ArrayList;
 import java.util.List;
 
 /// One step in the animation of a story. A story is recorded without pauses and with a short
 /// message delay, so its own pace is too quick to follow.
 ///
-/// @param settled the journal position at which the step's consequences are over
+/// @param number the step's place in the journal, counted from 1
+/// @param settled the journal position at which the step's consequences are over, or held
 /// @param next the position at which the next step begins, or the animation ends
+/// @param isOver whether it has settled by then
 /// @param recordedMillis the real time from the step's beginning to `settled`
 /// @param playedMillis how long the animation takes for that
-record StepShot(TakenStep step, long settled, long next, long recordedMillis, long playedMillis) {
+record StepShot(
+    TakenStep step,
+    int number,
+    String label,
+    long settled,
+    long next,
+    boolean isOver,
+    long recordedMillis,
+    long playedMillis) {
   /// The least time for which a message is seen on its link, unless the gossip would take too long.
   private static final double HOP_NANOS = 800e6;
 
@@ -37,16 +48,18 @@ record StepShot(TakenStep step, long settled, long next, long recordedMillis, lo
     for (int i = 0; i < steps.size(); i++) {
       long next = i + 1 < steps.size() ? steps.get(i + 1).begin() : to;
       if (next > from) {
-        shots.add(of(journal, steps.get(i), next, limit));
+        shots.add(of(journal, steps.get(i), i + 1, next, limit));
       }
     }
     shots.removeIf(shot -> shot.settled <= from);
     return shots;
   }
 
-  private static StepShot of(Journal journal, TakenStep step, long next, long limitMillis) {
+  private static StepShot of(
+      Journal journal, TakenStep step, int number, long next, long limitMillis) {
     var start = journal.snapshotAt(Math.min(step.end(), next));
-    long settled = settled(journal, start, next);
+    var end = settled(journal, start, next);
+    long settled = end.position();
     long recorded =
         Math.max(
             1,
@@ -54,15 +67,21 @@ record StepShot(TakenStep step, long settled, long next, long recordedMillis, lo
                 - journal.entry(step.begin()).wallMillis());
     var slowdown = start.isManual() ? 0 : Math.clamp(HOP_NANOS / start.hopNanos(), 1, MAX_SLOWDOWN);
     long played = Math.clamp(Math.round(recorded * slowdown), 1, limitMillis);
-    return new StepShot(step, settled, next, recorded, played);
+    var label = StepList.label(step, start.names());
+    return new StepShot(
+        step, number, label, settled, next, step.end() <= next && isAtRest(end), recorded, played);
   }
 
-  private static long settled(Journal journal, ClusterSnapshot start, long limit) {
+  private static ClusterSnapshot settled(Journal journal, ClusterSnapshot start, long limit) {
     var now = start;
     var entries = JournalPages.forward(journal, start.position(), limit).iterator();
-    while (entries.hasNext() && !Settling.isPlayedOut(now)) {
+    while (entries.hasNext() && !isAtRest(now)) {
       now = ClusterFold.apply(now, entries.next());
     }
-    return now.position();
+    return now;
+  }
+
+  private static boolean isAtRest(ClusterSnapshot now) {
+    return now.isPaused() || Settling.isPlayedOut(now);
   }
 }

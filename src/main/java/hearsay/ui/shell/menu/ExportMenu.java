@@ -5,7 +5,6 @@ import hearsay.base.text.Texts;
 import hearsay.journal.Bookmark;
 import hearsay.journal.export.TextFormat;
 import hearsay.journal.file.Recording;
-import hearsay.story.Cue;
 import hearsay.ui.draw.PngWriter;
 import hearsay.ui.export.page.PageOptions;
 import hearsay.ui.export.page.WindowPage;
@@ -13,6 +12,7 @@ import hearsay.ui.export.picture.PictureExport;
 import hearsay.ui.export.picture.PictureExport.Format;
 import hearsay.ui.export.picture.PictureExport.Options;
 import hearsay.ui.export.picture.PictureExport.View;
+import hearsay.ui.export.picture.Subtitles;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.graph.layout.ClusterLayout;
 import hearsay.ui.model.MomentLinks;
@@ -29,7 +29,6 @@ import hearsay.ui.spacetime.layout.Labelling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
@@ -208,11 +207,8 @@ record ExportMenu(
             range.to(),
             range.options(),
             title,
-            isStory());
-    var omission =
-        timeline.run().scene().cues().stream().anyMatch(Cue::hasWords)
-            ? TEXTS.get("export.wordless")
-            : "";
+            isStory(),
+            subtitles());
     return new FileFormat(
         label,
         view + " from " + from,
@@ -220,11 +216,15 @@ record ExportMenu(
         file ->
             recordings.export(
                 file,
-                progress ->
-                    Stream.of(
-                            PictureExport.write(recording, format, view, options, file, progress),
-                            omission)
-                        .filter(it -> !it.isEmpty())
-                        .collect(Collectors.joining(" · "))));
+                progress -> PictureExport.write(recording, format, view, options, file, progress)));
+  }
+
+  /// The words up to the press that is shown, unless another setup may have made them false.
+  private Subtitles subtitles() {
+    var run = timeline.run();
+    return run.scene().isStory() && !run.isAdapted()
+        ? new Subtitles(
+            timeline.script().outline().pressesSoFar(), run.scene().steps(), run.forgotten())
+        : Subtitles.NONE;
   }
 }

@@ -238,7 +238,8 @@ class PictureExportTest {
             end,
             OffscreenDiagramView.DisplayOptions.DEFAULT,
             "lesson <1>",
-            false);
+            false,
+            Subtitles.NONE);
 
     var document = parsed(write(Format.SVG, view, options));
 

@@ -2,7 +2,6 @@ package hearsay.ui.shell.menu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Wording;
 import hearsay.ui.export.picture.GifFrames;
 import hearsay.ui.model.TypedStory;
 import hearsay.ui.shell.LabOnScreen;
@@ -44,13 +43,15 @@ class StoryAnimationOnScreenTest {
     lab.run(() -> exports.animations().getFirst().write().accept(gif));
 
     lab.until(() -> Files.exists(gif));
-    assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 100).hasSize(4);
-    lab.until(() ->
-        model
-            .captions()
-            .currentProperty()
-            .get()
-            .text()
-            .contains(Wording.SHELL.text("export.wordless")));
+    // The start, three steps and the end. The words have not been shown yet.
+    assertThat(GifFrames.delays(gif)).filteredOn(centis -> centis >= 100).hasSize(5);
+
+    lab.run(model.steps()::next);
+    lab.until(() -> model.presentation().get().words().isPresent() && !model.isBusy());
+    var worded = folder.resolve("worded.gif");
+    lab.run(() -> exports.animations().getFirst().write().accept(worded));
+
+    lab.until(() -> Files.exists(worded));
+    assertThat(GifFrames.delays(worded)).filteredOn(centis -> centis >= 100).hasSize(6);
   }
 }
