@@ -33,8 +33,10 @@ function pressOf({ trail, ahead = [] }) {
     known = pressAt(trail[behind]);
   const later = ahead.map(pressAt),
     between = later.findIndex(it => it?.index > known.index);
-  const latest = between < 0 ? presses.length - ahead.length : later[between].index - between;
-  return known.index + behind < latest ? presses[known.index + behind] : known;
+  const own = presses[known.index + behind];
+  const fits =
+    between < 0 ? own?.scene === known.scene : own?.index + between < later[between].index;
+  return fits ? own : known;
 }
 
 // Returns what a stored place means in the lecture as it is now, if anything.
@@ -54,7 +56,8 @@ const visited = new Set();
 function keepPlace(target, fragment) {
   const place = data.isStory ? placeOf(target, isEndShown) : null;
   const isReached = target === offered?.press && isEndShown === Boolean(offered.isEnd);
-  if (isReached || visited.add(target).size > 1 + SLIPS) offered = undefined;
+  if (target.index > 0) visited.add(target);
+  if (isReached || visited.size > SLIPS) offered = undefined;
   if (place && target.index > 0 && !offered) store(PLACE_KEY, place);
   setAddress(fragment, place);
 }
