@@ -140,6 +140,7 @@ final class HandoutPicture {
     waits(layout, millis)
         .forEach(it -> parts.add(markup(it.path("surroundings")) + markup(it.path("body"))));
     parts.add(markup(marks(layout, millis).path("picture")));
+    parts.add(markup(marks(layout, millis).path("held")));
     double top = layout.path("top").asDouble(-MARGIN);
     double bottom = layout.path("height").asDouble() + (layout.has("top") ? 0 : MARGIN);
     bottom = Math.max(bottom, layout.path("bottom").asDouble());

@@ -165,7 +165,7 @@ final class LandingTracks {
     marks.set(millis, json(shown, moment, stage));
   }
 
-  /// What a pause holds stands still, and so is part of the marks' picture.
+  /// What a pause holds stands still, and so has a picture beside the marks'.
   private ObjectNode json(LandingMarks shown, Moment moment, LandingStage stage) {
     var json = PageJson.object();
     var now = moment.now();
@@ -173,14 +173,11 @@ final class LandingTracks {
     if (shown.boxes().isEmpty() && held.isEmpty()) {
       return json;
     }
-    int picture =
-        pictures.add(surface -> {
-          shown.paint(surface);
-          if (!held.isEmpty()) {
-            var flights = FlightTable.of(now, moment.landings(), moment.view(stage.plan()));
-            new GraphPainter(stage, true).paintTokens(surface, flights, now.atNanos());
-          }
-        });
+    if (!held.isEmpty()) {
+      var flights = FlightTable.of(now, moment.landings(), moment.view(stage.plan()));
+      var painter = new GraphPainter(stage, /* isMotionReduced= */ true);
+      json.put("held", pictures.add(it -> painter.paintTokens(it, flights, now.atNanos())));
+    }
     var marked =
         ended.stream().filter(it -> !it.comparisons().isEmpty() || !it.words().isEmpty()).toList();
     var spoken =
@@ -190,7 +187,7 @@ final class LandingTracks {
     var signs =
         Stream.concat(
             marked.stream().flatMap(LandingTracks::sign), held.stream().map(_ -> "waiting"));
-    json.put("picture", picture)
+    json.put("picture", pictures.add(shown::paint))
         .put("spoken", pictures.addText(spoken.collect(Collectors.joining(". "))))
         .putPOJO("signs", signs.distinct().toList());
     return marked.stream().allMatch(it -> it.landing().outcome() == Outcome.TAKEN)

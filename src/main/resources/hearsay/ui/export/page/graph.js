@@ -104,7 +104,7 @@ function slideFrom(boxes) {
 }
 
 // A story shows only the messages of the current press, and none that move once it has come to
-// rest. They would also stand still while healed sides linger. What a pause holds is in the marks.
+// rest. They would also stand still while healed sides linger. What a pause holds is a picture.
 function showGraph(time, press, isMoving) {
   chooseLayout(time, press, isMoving);
   const since = data.isStory ? press.from - 1 : time - HIGHLIGHT;
@@ -121,9 +121,10 @@ function showGraph(time, press, isMoving) {
     calls.replaceChildren();
     drawCalls(calls, arrows);
   }
-  const { picture, signs } = marksAt(time),
-    isStill = valueAt(scene.lingers, time) || signs?.includes('waiting');
-  if (isNew(marks, picture)) marks.innerHTML = picture === undefined ? '' : markup(picture);
+  const held = data.isStory ? marksAt(time).held : undefined,
+    stills = [marksAt(time).picture, held].filter(picture => picture !== undefined),
+    isStill = valueAt(scene.lingers, time) || held !== undefined;
+  if (isNew(marks, stills)) marks.innerHTML = stills.map(markup).join('');
   flying.replaceChildren();
   landing.replaceChildren();
   if (time < press.time) drawArrivals(landing, time);

@@ -181,11 +181,11 @@ class HandoutPageTest {
 
   @Test
   void aMergeTableHasItsWholeNames() throws Exception {
-    var steps = "A+1; B+1; split Upper Northumberland: A B | Down: C D; A+2; C+1; D+1; heal all";
+    var steps = "A+1; B+1; split Lincolnshire: A B | Down: C D; A+2; C+1; D+1; heal all";
     read(browser.export("names A B C D; manual off\ncaption: Healed.\n" + steps));
 
     assertThat(pictured("Healed.", "text"))
-        .contains("Upper Northumberland", Texts.of(MergeTable.class).get("row.maximum"));
+        .contains("Lincolnshire", Texts.of(MergeTable.class).get("row.maximum"));
   }
 
   @Test
