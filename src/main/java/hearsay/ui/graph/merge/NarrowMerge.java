@@ -73,15 +73,17 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   }
 
   private List<Band> bands() {
-    double names = table.rows().stream().mapToDouble(it -> widthOf(name(it))).max().orElse(0);
+    var widths = table.rows().stream().mapToDouble(it -> widthOf(name(it)));
+    double names = widths.filter(it -> it <= NAME_SHARE * width).max().orElse(0);
     double values = table.rows().stream().mapToDouble(it -> widthOf(it.value())).max().orElse(0);
     var bands = new ArrayList<Band>();
     double top = 1;
     for (var row : table.rows()) {
       var cells = new ArrayList<Placed>();
       cells.add(placed(new Cell(name(row), Fate.OPEN), GAP * font, top));
-      cells.add(placed(new Cell(row.value(), Fate.OPEN), GAP * font + names, top));
-      var left = GAP * font + names + (row.value().isEmpty() ? 0 : GAP * font + values);
+      var left = GAP * font + Math.max(names, widthOf(name(row)));
+      cells.add(placed(new Cell(row.value(), Fate.OPEN), left, top));
+      left += row.value().isEmpty() ? 0 : GAP * font + values;
       bands.add(flow(cells, parts(row), left, top));
       top = bands.getLast().box().bottom() + 1;
     }
