@@ -43,19 +43,11 @@ final class DraftWriter {
   private @Nullable Inserted latest;
   private Place shown = new Place(0, 0, 0);
 
-  /// The place at which the user inserted the step that is shown, if any.
-  private @Nullable Place interrupted;
-
   /// A scene of the draft, and how many of its steps and of the words after them have been shown.
   private record Place(int scene, int taken, int said) {
     Lecture.Position in(Lecture lecture) {
       var presses = lecture.scenes().get(scene).presses();
       return new Lecture.Position(scene, Press.indexAt(presses, taken, said));
-    }
-
-    boolean revealsAnswer(Lecture lecture) {
-      var question = lecture.scenes().get(scene).presses().get(in(lecture).press()).question();
-      return question != null && question.isRevealed();
     }
   }
 
@@ -108,7 +100,6 @@ final class DraftWriter {
           var steps = new Lecture(stories).scenes().get(indexOf(source) + addedBefore).steps();
           int reached = without(unseen, steps.subList(0, end.getAsInt()));
           if (isAfterClicks && reached > shown.taken()) {
-            interrupted = shown;
             mark(shown.scene(), reached, 0);
           }
         } else {
@@ -261,9 +252,7 @@ final class DraftWriter {
     try {
       lecture = LectureWriter.join(stories);
       if (!stories.isEmpty()) {
-        // A step that has become the scene's last press would mark the answer to its question.
-        var place = interrupted != null && shown.revealsAnswer(lecture) ? interrupted : shown;
-        position = place.in(lecture);
+        position = shown.in(lecture);
       }
     } catch (StoryException tooLarge) {
       omissions.add(String.valueOf(tooLarge.getMessage()));

@@ -40,8 +40,12 @@ final class CueList {
   }
 
   private Optional<Cue> lastWords() {
+    return lastWords(cues, sources.size());
+  }
+
+  private static Optional<Cue> lastWords(List<Cue> cues, int entries) {
     return cues.reversed().stream()
-        .takeWhile(it -> it.after() == sources.size())
+        .takeWhile(it -> it.after() == entries)
         .filter(CueList::takesPress)
         .findFirst();
   }
@@ -123,31 +127,50 @@ final class CueList {
     return finished;
   }
 
-  /// Adds a press where none would mark the right choice of a question, or show a scene's last
-  /// board. It repeats the words before it, if any.
+  /// Adds a press where no `say:` would mark the right choice of a question, or show a scene's last
+  /// board.
   private List<Cue> withAddedPresses() {
     var all = new ArrayList<Cue>();
-    int first = 0; // the last words, or else the first cue after the last step
-    for (int index = 0; index < cues.size(); index++) {
-      var cue = cues.get(index);
-      all.add(cue);
-      if (takesPress(cue) || (index > 0 && cues.get(index - 1).after() < cue.after())) {
-        first = index;
+    int next = 0;
+    for (int entries = 0; entries <= sources.size(); entries++) {
+      for (; next < cues.size() && cues.get(next).after() == entries; next++) {
+        if (isQuestion(cues.get(next)) && awaitsAnswer(all)) {
+          all.add(addedPress(all, entries));
+        }
+        all.add(cues.get(next));
       }
-      var tail = cues.subList(first, index + 1);
-      var said = tail.getFirst().content() instanceof Cue.Words words ? words : NO_WORDS;
-      boolean isLast = index + 1 == cues.size() || cues.get(index + 1).after() > cue.after();
-      boolean endsScene = isLast && endsScene(cue.after());
-      boolean lacksAnswer =
-          !said.choices().isEmpty() && (endsScene || (!isLast && isQuestion(cues.get(index + 1))));
-      boolean followsPress = !said.text().isEmpty() || !beginsScene(cue.after());
-      if (lacksAnswer
-          || (endsScene && followsPress && tail.stream().anyMatch(it -> needsPress(it, said)))) {
-        var again = new Cue.Words(said.text(), false, List.of());
-        all.add(new Cue(cue.after(), again, tail.getFirst().line()));
+      if (endsScene(entries) && (awaitsAnswer(all) || hasUnshownEnd(all, entries))) {
+        all.add(addedPress(all, entries));
       }
     }
     return all;
+  }
+
+  private static boolean awaitsAnswer(List<Cue> earlier) {
+    return earlier.reversed().stream()
+        .map(Cue::content)
+        .filter(Cue.Words.class::isInstance)
+        .limit(1)
+        .anyMatch(it -> !((Cue.Words) it).choices().isEmpty());
+  }
+
+  /// It repeats the words after the last step, if any, and has the line of the press before it.
+  private Cue addedPress(List<Cue> earlier, int entries) {
+    var last = lastWords(earlier, entries);
+    int line = last.map(Cue::line).orElseGet(() -> sources.get(entries - 1).place().line());
+    return new Cue(entries, new Cue.Words(wordsOf(last).text(), false, List.of()), line);
+  }
+
+  private boolean hasUnshownEnd(List<Cue> earlier, int entries) {
+    var last = lastWords(earlier, entries);
+    return (last.isPresent() || !beginsScene(entries))
+        && earlier.reversed().stream()
+            .takeWhile(it -> it.after() == entries && !takesPress(it))
+            .anyMatch(it -> needsPress(it, wordsOf(last)));
+  }
+
+  private static Cue.Words wordsOf(Optional<Cue> cue) {
+    return cue.map(Cue::content).orElse(NO_WORDS) instanceof Cue.Words words ? words : NO_WORDS;
   }
 
   /// A last `show` applies at once, unless its labels could answer the question before it.

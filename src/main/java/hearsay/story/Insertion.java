@@ -124,9 +124,10 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
             .flatMap(it -> it);
     var later =
         Stream.of(
-                // An added press has the line of the words that it repeats.
+                // An added press has the line of the press before it.
                 spoken.stream()
                     .skip(words)
+                    .filter(it -> it.content() instanceof Cue.Words own && !own.text().isEmpty())
                     .map(Cue::line)
                     .filter(line -> said.stream().noneMatch(it -> it.line() == line)),
                 part.cues().stream()

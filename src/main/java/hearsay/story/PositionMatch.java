@@ -57,8 +57,7 @@ final class PositionMatch {
     /// Whether steps have followed a question whose answer is still to be marked.
     boolean awaitsAnswer(Lecture.Position position) {
       var press = lecture.scenes().get(position.scene()).presses().get(position.press());
-      var question = press.question();
-      return press.kind() == Press.Kind.STEP && question != null && !question.isRevealed();
+      return press.kind() == Press.Kind.STEP && press.question() != null;
     }
 
     Lecture.Position question(int index) {

@@ -29,14 +29,15 @@ public record Press(
     /// Enters the scene.
     SCENE,
     /// Plays a step and those that are concurrent with it, or all the steps of a caption. Like
-    /// words, it first plays any `pause` and `play` before it.
+    /// words, it first plays any `pause` and `play` before it. A `play` is a press of its own at a
+    /// scene's end, and before the press that marks an answer.
     STEP,
     SAY,
     ASK
   }
 
-  /// A question with choices. They are shown from its own press up to the one that reveals the
-  /// answer.
+  /// A question with choices. They are shown from its own press up to the next of kind [Kind#SAY],
+  /// which marks the right ones.
   public record Question(String text, List<Cue.Choice> choices, boolean isRevealed) {
     public Question {
       choices = List.copyOf(choices);
@@ -61,6 +62,11 @@ public record Press(
   /// Whether this is a `say:` or an `ask:`.
   public boolean hasWords() {
     return said > 0;
+  }
+
+  /// Whether this press has no words, and is only there to mark the right choice.
+  public boolean onlyMarks() {
+    return text.isEmpty() && question != null && question.isRevealed();
   }
 
   public Press withoutBoard() {

@@ -14,7 +14,6 @@ final class PressBuilder {
     final int taken;
     final int said;
     final List<String> notes = new ArrayList<>();
-    List<Cue.Choice> choices = List.of();
     Cue.@Nullable Show show;
     Cue.Board board = Cue.Board.NONE;
     Press.@Nullable Question question;
@@ -40,6 +39,9 @@ final class PressBuilder {
   private Cue.@Nullable Show show;
   private Cue.Board board = Cue.Board.NONE;
 
+  /// The question whose right choice the next `say:` marks. [CueList] ensures that one follows.
+  private Press.@Nullable Question open;
+
   /// Whether the last press is that of a caption, and its steps are still to be read.
   private boolean isBeforeSteps;
 
@@ -64,11 +66,6 @@ final class PressBuilder {
       add(new Draft(Press.Kind.STEP, "", steps.size(), 0));
     }
     drafts.getLast().show = show;
-    for (int index = 0; index < drafts.size(); index++) {
-      if (!drafts.get(index).choices.isEmpty()) {
-        showChoices(index);
-      }
-    }
     return drafts.stream().map(Draft::press).toList();
   }
 
@@ -86,18 +83,28 @@ final class PressBuilder {
           isBeforeSteps = true;
         }
       }
-      case Cue.Words(var text, boolean isQuestion, var choices) -> {
-        var kind = isQuestion ? Press.Kind.ASK : Press.Kind.SAY;
-        int taken = Math.max(last.taken, cue.after());
-        add(new Draft(kind, text, taken, taken == last.taken ? last.said + 1 : 1));
-        drafts.getLast().choices = choices;
-        drafts.forEach(it -> it.isConcealed |= isQuestion && it.taken == last.taken);
-      }
+      case Cue.Words words -> add(words, Math.max(last.taken, cue.after()));
     }
+  }
+
+  private void add(Cue.Words words, int taken) {
+    var untaken = steps.subList(drafts.getLast().taken, taken);
+    if (open != null && untaken.stream().anyMatch(it -> it.command() instanceof Step.Play)) {
+      add(new Draft(Press.Kind.STEP, "", taken, 0)); // its messages land before the mark
+    }
+    var last = drafts.getLast();
+    var kind = words.isQuestion() ? Press.Kind.ASK : Press.Kind.SAY;
+    var marked = open == null ? null : new Press.Question(open.text(), open.choices(), true);
+    open =
+        words.choices().isEmpty() ? null : new Press.Question(words.text(), words.choices(), false);
+    add(new Draft(kind, words.text(), taken, taken == last.taken ? last.said + 1 : 1));
+    drafts.getLast().question = words.isQuestion() ? open : marked;
+    drafts.forEach(it -> it.isConcealed |= words.isQuestion() && it.taken == last.taken);
   }
 
   private void add(Draft draft) {
     setStage(draft);
+    draft.question = open;
     drafts.add(draft);
   }
 
@@ -117,31 +124,7 @@ final class PressBuilder {
     }
   }
 
-  private boolean isHeldRestart(Draft press) {
-    return press.kind == Press.Kind.STEP
-        && steps.get(press.taken - 1).command() instanceof Step.Restart
-        && press.taken < steps.size()
-        && steps.get(press.taken).command() instanceof Step.Play;
-  }
-
   private int endOfGroup(int step) {
     return step + Story.firstGroup(steps.subList(step, steps.size())).size();
-  }
-
-  /// The first `say:` reveals the answer, or else the last press before a question or the end. A
-  /// restart that a pause holds reveals it at once, because its repair will change what it shows.
-  private void showChoices(int asked) {
-    int last = asked;
-    while (last + 1 < drafts.size()
-        && drafts.get(last).kind != Press.Kind.SAY
-        && !isHeldRestart(drafts.get(last))
-        && drafts.get(last + 1).kind != Press.Kind.ASK) {
-      last++;
-    }
-    var question = drafts.get(asked);
-    for (int index = asked; index <= last; index++) {
-      drafts.get(index).question =
-          new Press.Question(question.text, question.choices, index == last && index > asked);
-    }
   }
 }

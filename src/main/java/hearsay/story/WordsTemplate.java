@@ -19,13 +19,13 @@ public record WordsTemplate(String text, int caret, String base) {
     WordsTemplate template() {
       var base = new ArrayList<>(all);
       base.subList(first, end).clear();
-      int words = all.get(first).equals(PLAY) ? first + 1 : first;
-      return new WordsTemplate(join(all), join(all.subList(0, words + 1)).length() - 1, join(base));
+      return new WordsTemplate(join(all), join(all.subList(0, first + 1)).length() - 1, join(base));
     }
   }
 
   /// Adds a `say:` line after a press. If that press answers a question with a restart, the node's
-  /// repair waits for the words, so that the class sees what the node restarts with.
+  /// repair waits for the words, so that they mark the answer while the node shows what it restarts
+  /// with.
   ///
   /// @param hasGossip see [#question]
   /// @throws StoryException if the press shares a line with the next, which cannot be divided
@@ -34,8 +34,7 @@ public record WordsTemplate(String text, int caret, String base) {
     var scene = lecture.scenes().get(after.scene());
     var presses = scene.presses().subList(0, after.press() + 1);
     boolean isAnswer =
-        presses.getLast().kind() == Press.Kind.STEP
-            && scene.steps().get(presses.getLast().taken() - 1).command() instanceof Step.Restart
+        isRestart(scene, presses.getLast())
             && presses.reversed().stream()
                 .filter(Press::hasWords)
                 .limit(1)
@@ -43,7 +42,12 @@ public record WordsTemplate(String text, int caret, String base) {
     var held = hasGossip && isAnswer ? firstStepToHold(scene, after.press()) : OptionalInt.empty();
     return held.isEmpty()
         ? insertAfter(lecture, after, List.of("say: ")).template()
-        : holding(lecture, after, held.getAsInt(), List.of(PLAY, "say: "));
+        : holding(lecture, after, held.getAsInt(), List.of("say: ", PLAY));
+  }
+
+  private static boolean isRestart(Lecture.Part scene, Press press) {
+    return press.kind() == Press.Kind.STEP
+        && scene.steps().get(press.taken() - 1).command() instanceof Step.Restart;
   }
 
   /// Adds an `ask:` line with three choices after a press. The right choice changes its place with
@@ -90,7 +94,8 @@ public record WordsTemplate(String text, int caret, String base) {
 
   /// Returns the index of the step before which to pause, for a question after a press. Only steps
   /// that follow each other at once can be held: a pause would keep any others from waiting for the
-  /// gossip between them. An earlier question about them has already let their messages go.
+  /// gossip between them. An earlier question about them has already let their messages go, and one
+  /// above them needs their messages for its answer, unless it is about a restart.
   private static OptionalInt firstStepToHold(Lecture.Part scene, int after) {
     var presses = scene.presses();
     int taken = presses.get(after).taken();
@@ -100,6 +105,7 @@ public record WordsTemplate(String text, int caret, String base) {
     }
     if (presses.get(press).kind() != Press.Kind.STEP
         || presses.get(press).taken() < taken
+        || (presses.get(press).question() != null && !isRestart(scene, presses.get(press)))
         || Story.isPausedAfter(scene.steps().subList(0, taken))) {
       return OptionalInt.empty();
     }

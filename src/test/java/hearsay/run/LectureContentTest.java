@@ -50,7 +50,7 @@ class LectureContentTest {
           .as(scene.title())
           .startsWith(Press.Kind.SCENE, Press.Kind.SAY)
           .containsSubsequence(Press.Kind.ASK, Press.Kind.STEP, Press.Kind.SAY);
-      // Otherwise, the right choice would be marked as soon as the experiment begins.
+      // Otherwise, no words would explain the right choice.
       assertThat(presses.stream().map(Press::kind).filter(it -> it != Press.Kind.STEP).toList())
           .as(scene.title())
           .doesNotContainSequence(Press.Kind.ASK, Press.Kind.ASK);

@@ -68,7 +68,7 @@ class PausedStoryTest {
   }
 
   @Test
-  void pauseHoldsThroughAQuestionAndTakesNoPress() throws Exception {
+  void pauseHoldsThroughAQuestionWhosePlayPrecedesTheMark() throws Exception {
     lecturer.open(REPAIR);
 
     assertThat(lecturer.playAll())
@@ -79,16 +79,17 @@ class PausedStoryTest {
             "0 STEP [4, 0]",
             "0 SAY n2 is empty. [4, 0]",
             "0 ASK What will it show? [4, 0]",
+            "0 STEP [4, 4]",
             "0 SAY It is repaired. [4, 4]");
   }
 
   @Test
-  void predictedRestartIsMarkedWhileTheNodeIsStillEmpty() throws Exception {
+  void wordsAboveThePlayMarkARestartWhileTheNodeIsStillEmpty() throws Exception {
     lecturer.open(
         "nodes 2; manual off; n1+4; crash n2\nask: What does n2 restart with?\nright: 0\nwrong: 4\n"
-            + "pause; restart n2; play\nsay: It is repaired.");
+            + "pause; restart n2\nsay: It is empty.\nplay");
 
-    lecturer.next(4);
+    lecturer.next(5);
     assertThat(lecturer.values()).containsExactly(4L, 0L);
     assertThat(lecturer.outline().press().orElseThrow().question().isRevealed()).isTrue();
 
@@ -119,11 +120,12 @@ class PausedStoryTest {
         .containsExactly(
             "0 SAY n2 is empty. [4, 0]",
             "0 ASK What will it show? [4, 0]",
+            "0 STEP [4, 4]",
             "0 SAY It is repaired. [4, 4]");
   }
 
   @Test
-  void pageShowsTheRepairWithItsWords() throws Exception {
+  void pageShowsTheRepairAfterTheQuestion() throws Exception {
     var lecture = Lecture.parse(REPAIR);
     var scene = RecordedScene.of(lecture, lecture.scenes(), _ -> lecturer.base).getFirst();
 

@@ -29,7 +29,9 @@ class PositionMatchTest {
           passed question reworded | n1+1/ask: q/n1+2 | 0 3 | n1+1/ask: r/n1+2 | 0 3
           open question stays open | ask: q/right: a/wrong: b/n1+1/say: c | 0 2 | ask: q/right: a/wrong: b/n1+2/say: c | 0 2
           open question is answered | ask: q/right: a/wrong: b/n1+1/say: c | 0 2 | ask: q/right: a/wrong: b/say: c/n1+1 | 0 1
-          step now marks the answer | ask: q/right: a/wrong: b/n1+1/say: c | 0 2 | ask: q/right: a/wrong: b/n1+1 | 0 1
+          words are deleted | ask: q/right: a/wrong: b/n1+1/say: c | 0 2 | ask: q/right: a/wrong: b/n1+1 | 0 2
+          words replace the added press | ask: q/right: a/wrong: b/n1+1 | 0 3 | ask: q/right: a/wrong: b/n1+1/say: c | 0 3
+          step before the added press | ask: q/right: a/wrong: b/n1+1 | 0 2 | ask: q/right: a/wrong: b/n1+1/n1+2 | 0 2
           """)
   void editLeadsToItsPlace(String kind, String before, String from, String after, String to)
       throws StoryException {

@@ -1,6 +1,7 @@
 package hearsay.ui.model.editor;
 
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Step;
 import hearsay.journal.verdict.Settling;
 import hearsay.run.Run;
 import hearsay.run.StoryDraft;
@@ -44,14 +45,16 @@ final class PressShown {
                     draft.text().lines().toList(), typed.text().lines().toList()))
             .mapToObj(index -> index + 1)
             .collect(Collectors.toSet());
-    var presses = typed.scenes().get(shown.scene()).presses();
+    var scene = typed.scenes().get(shown.scene());
+    var presses = scene.presses();
     var latest = shown;
-    for (int press = shown.press() + 1;
-        press < presses.size() && presses.get(press).hasWords();
-        press++) {
+    for (int press = shown.press() + 1; press < presses.size(); press++) {
       var next = new Lecture.Position(shown.scene(), press);
-      if (typed.line(next) == typed.line(latest)) {
-        continue; // the press that is added to mark a question's answer
+      var steps = scene.steps().subList(presses.get(press - 1).taken(), presses.get(press).taken());
+      if (!steps.stream().allMatch(it -> it.command() instanceof Step.OnTime)) {
+        break;
+      } else if (presses.get(press).text().isEmpty() || typed.line(next) == typed.line(latest)) {
+        continue; // a `play`, or the press that is added to mark a question's answer
       } else if (applied.contains(typed.line(next))) {
         break;
       }

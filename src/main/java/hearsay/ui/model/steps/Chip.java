@@ -12,6 +12,8 @@ public record Chip(Kind kind, int step, int press, boolean isTaken) {
     /// A step that the user has added to a story.
     IMPROVISED,
     SAY,
+    /// See [hearsay.story.Press#onlyMarks].
+    ANSWER,
     ASK
   }
 

@@ -59,7 +59,8 @@ final class ChipRow {
         addStep(Chip.Kind.STEP, index);
       }
       if (press.hasWords() && press.taken() == step) {
-        var kind = press.kind() == Press.Kind.ASK ? Chip.Kind.ASK : Chip.Kind.SAY;
+        var said = press.onlyMarks() ? Chip.Kind.ANSWER : Chip.Kind.SAY;
+        var kind = press.kind() == Press.Kind.ASK ? Chip.Kind.ASK : said;
         chips.add(new Chip(kind, -1, index, index <= shownPress && nextStep <= taken));
       }
     }

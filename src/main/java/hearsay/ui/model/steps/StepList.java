@@ -82,6 +82,7 @@ public record StepList(
     return switch (chip.kind()) {
       case STEP, IMPROVISED -> label(chip.step());
       case SAY -> "“ ”";
+      case ANSWER -> "✓";
       case ASK -> "?";
     };
   }

@@ -295,7 +295,8 @@ public final class Steps {
           next.text().isEmpty()
               ? TEXTS.get("notes.scene.untitled")
               : TEXTS.get("notes.scene", next.text());
-      case SAY -> TEXTS.get("notes.say", next.text());
+      case SAY ->
+          next.onlyMarks() ? TEXTS.get("notes.answer") : TEXTS.get("notes.say", next.text());
       case ASK -> TEXTS.get("notes.ask", next.text());
       case STEP -> {
         int end = next.taken() - timeline.run().forgotten();

@@ -62,6 +62,11 @@ class AddedWordsTest {
           before a caption | n1+1/# c/caption: c/n1+2/       | 1 | n1+1/say: new/# c/caption: c/n1+2/
           after choices    | ask: q/right: a/wrong: b/       | 1 | ask: q/right: a/wrong: b/say: new/
           at the answer    | ask: q/right: a/wrong: b/       | 2 | ask: q/right: a/wrong: b/say: new/
+          after its step   | ask: q/right: a/wrong: b/n1+1/  | 2 | ask: q/right: a/wrong: b/n1+1/say: new/
+          at its mark      | ask: q/right: a/wrong: b/n1+1/  | 3 | ask: q/right: a/wrong: b/n1+1/say: new/
+          before a question | ask: q/right: a/wrong: b/n1+1/note: n/ask: r/ | 2 | ask: q/right: a/wrong: b/n1+1/note: n/say: new/ask: r/
+          a shared line    | ask: q/right: a/wrong: b/n1+1 n1+2/ | 2 | ask: q/right: a/wrong: b/n1+1/say: new/n1+2/
+          a held question  | manual off/pause/n1+1/ask: q/right: a/wrong: b/play/ | 2 | manual off/pause/n1+1/ask: q/right: a/wrong: b/play/say: new/
           at a scene's end | n1+1//scene: B/n1+2/            | 1 | n1+1/say: new//scene: B/n1+2/
           in a later scene | scene: B/n1+1/start over/n1+2/  | 3 | scene: B/n1+1/start over/say: new/n1+2/
           """)
@@ -183,6 +188,8 @@ class AddedWordsTest {
           a pause          | pause/n1+1/play/                 | 1 | pause/n1+1/Q/play/
           steps that wait  | crash n3/caption: c/n1+1; R/     | 2 | crash n3/caption: c/n1+1; R/Q/
           an answer        | crash n3/n1+1/R/ask: a/say: b/   | 5 | crash n3/n1+1/R/ask: a/say: b/Q/
+          an answering heal | isolate n1/n1+1/ask: a/right: a/wrong: b/heal all/ | 4 | isolate n1/n1+1/ask: a/right: a/wrong: b/heal all/Q/
+          an answering restart | n1+1/crash n3/ask: a/right: a/wrong: b/R/ | 4 | n1+1/crash n3/ask: a/right: a/wrong: b/pause/R/Q/play/
           a held question  | pause/n1+1/ask: a/play/          | 2 | pause/n1+1/ask: a/play/Q/
           """)
   void questionHoldsTheMessagesOfItsStep(String kind, String story, int presses, String expected) {
@@ -222,7 +229,7 @@ class AddedWordsTest {
 
     user.play(Files.readString(file));
     var shown = new ArrayList<String>();
-    for (int press = 1; press <= 6; press++) {
+    for (int press = 1; press <= 7; press++) {
       user.next();
       if (press >= 4) {
         shown.add(press().text() + " " + user.lab.value("n3"));
@@ -231,7 +238,10 @@ class AddedWordsTest {
 
     assertThat(shown)
         .containsExactly(
-            "n3 comes back empty. 0", "What will n3 show? 0", "Its peers have repaired it. 1");
+            "n3 comes back empty. 0",
+            "What will n3 show? 0",
+            " 1",
+            "Its peers have repaired it. 1");
     assertThat(press().question().isRevealed()).isTrue();
   }
 
@@ -243,12 +253,44 @@ class AddedWordsTest {
     user.act(() -> user.model.nodes().erase("n3")); // the nodes have no logs yet
     user.addQuestion("What will n3 restart with?", "0", "1");
     user.act(() -> user.model.nodes().restart("n3"));
-    user.addWords("It was empty, and is repaired.");
+    user.addWords("It is empty.");
 
     assertThat(text())
         .startsWith("rule pn/nodes 3/log on/manual off/show graph/n1+1/crash n3/erase n3/ask: ")
-        .endsWith("/pause/restart n3/play/say: It was empty, and is repaired./");
+        .endsWith("/pause/restart n3/say: It is empty./play/");
     assertThat(Lecture.parse(user.text()).warnings()).isEmpty();
+  }
+
+  @Test
+  void clickedStepsLeaveTheirQuestionOpenUntilTheNextPress() {
+    editAfter(SETUP + "manual off/isolate n1/n1+1/", 2);
+    user.addQuestion("q", "2", "1");
+    user.act(user.editor::apply);
+    user.increment("n2");
+    user.act(user.editor::apply);
+    assertThat(press().question().isRevealed()).isFalse();
+    user.increment("n3");
+    user.act(user.editor::apply);
+    assertThat(press().question().isRevealed()).isFalse();
+
+    user.next();
+
+    assertThat(text()).endsWith("/n2+1/n3+1/");
+    assertThat(press().question().isRevealed()).isTrue();
+    assertThat(user.editor.lineProperty().get()).isEqualTo(user.text().lines().count());
+    assertThat(user.model.steps().listProperty().get().chips().getLast().kind())
+        .hasToString("ANSWER");
+  }
+
+  @Test
+  void applyingAHeldQuestionDoesNotShowItsAnswer() {
+    editAfter(SETUP + "manual off/isolate n1/n1+1/heal all/", 3);
+    user.addQuestion("q", "1", "0");
+
+    user.act(user.editor::apply);
+
+    assertThat(text()).endsWith("/play/");
+    assertThat(press().kind()).isEqualTo(Press.Kind.ASK);
   }
 
   @Test

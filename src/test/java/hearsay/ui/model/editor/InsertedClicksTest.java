@@ -103,7 +103,8 @@ class InsertedClicksTest {
     user.act(user.editor::apply);
 
     assertThat(text()).isEqualTo(SETUP + QUESTION + "show graph/n2+1/");
-    assertThat(outline().press().orElseThrow().kind()).isEqualTo(Press.Kind.ASK);
+    assertThat(outline().press().orElseThrow().kind()).isEqualTo(Press.Kind.STEP);
+    assertThat(outline().press().orElseThrow().question().isRevealed()).isFalse();
   }
 
   @Test

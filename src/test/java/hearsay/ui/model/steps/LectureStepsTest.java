@@ -289,7 +289,7 @@ class LectureStepsTest {
           switch (chip.kind()) {
             case STEP -> label;
             case IMPROVISED -> "(" + label + ")";
-            case SAY, ASK -> chip.kind().name();
+            case SAY, ANSWER, ASK -> chip.kind().name();
           });
     }
     parts.add((int) list.chips().stream().filter(Chip::isTaken).count(), "|");
