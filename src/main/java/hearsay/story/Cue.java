@@ -107,6 +107,12 @@ public record Cue(int after, Content content, int line) {
     };
   }
 
+  Cue withoutChoices() {
+    return content instanceof Words(var text, boolean isQuestion, _)
+        ? new Cue(after, new Words(text, isQuestion, List.of()), line)
+        : this;
+  }
+
   Cue movedTo(int entries) {
     return new Cue(entries, content, line);
   }

@@ -43,7 +43,7 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
       // Without a `nodes` line, naming a node that has joined would enlarge the first cluster.
       var longer = Story.parse(parse(text).withNodes(story.opening().nodes()).prose().text());
       parse(text).check(rule);
-      return longer;
+      return longer.playedUnder(story.rule());
     } catch (StoryException wrong) {
       throw invalid(text, wrong.line());
     }

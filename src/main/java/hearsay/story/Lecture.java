@@ -1,5 +1,7 @@
 package hearsay.story;
 
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import java.util.ArrayList;
@@ -124,9 +126,11 @@ public record Lecture(List<Story> stories, List<StoryWarning> warnings) {
     }
   }
 
-  /// See [Story#withRule].
-  public Lecture withRule(@Nullable Rule rule) {
-    return new Lecture(stories.stream().map(it -> it.withRule(rule)).toList(), warnings);
+  /// Gives each story the rule at its index; see [Story#playedUnder].
+  public Lecture playedUnder(IntFunction<@Nullable Rule> rules) {
+    var played =
+        IntStream.range(0, stories.size()).mapToObj(i -> stories.get(i).playedUnder(rules.apply(i)));
+    return new Lecture(played.toList(), warnings);
   }
 
   /// Returns the scenes. If any of them chooses the stage, each `scene:` line starts with the

@@ -27,7 +27,9 @@ public final class LectureWriter {
                 : insert(text, "\nscene:\n" + own);
       }
     }
-    return stories.isEmpty() ? new Lecture(List.of()) : Lecture.parse(text);
+    return stories.isEmpty()
+        ? new Lecture(List.of())
+        : Lecture.parse(text).playedUnder(index -> stories.get(index).rule());
   }
 
   /// Adds a scene that has a setup and no steps.

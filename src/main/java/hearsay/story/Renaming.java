@@ -118,7 +118,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
       }
     }
     texts.set(scene.story(), story.prose().text());
-    return Lecture.parse(String.join("", texts));
+    return Lecture.parse(String.join("", texts)).playedUnder(i -> lecture.stories().get(i).rule());
   }
 
   private Story withNodeNames(Story story) throws StoryException {

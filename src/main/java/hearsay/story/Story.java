@@ -127,6 +127,22 @@ public record Story(
     return new Story(rule, seed, opening, consistency, entries, sources, written);
   }
 
+  /// Like [#withRule], but if the story was written for another rule, its text stays as it is, and
+  /// its questions lose their choices, because the right one may now be wrong.
+  public Story playedUnder(@Nullable Rule other) {
+    if (other == rule || (other != null && rule == null && ruleAfter(other) == other)) {
+      return withRule(other);
+    }
+    long affected =
+        entries.stream()
+            .takeWhile(it -> !(it.command() instanceof Command.StartOver(var own) && own != null))
+            .count();
+    var cues = prose.cues().stream().map(it -> it.after() > affected ? it : it.withoutChoices());
+    var open =
+        new Prose(prose.title(), prose.line(), prose.setupLines(), cues.toList(), prose.text());
+    return new Story(other, seed, opening, consistency, entries, sources, open);
+  }
+
   /// Returns this story on a cluster with more nodes than it needs.
   public Story withNodes(int nodes) {
     var written = nodes == opening.nodes() ? prose : prose.withSetup("nodes", "" + nodes);

@@ -204,7 +204,7 @@ class LectureLinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"# a: b~title: T: U~n1+1", "title: T: U~~scene: A~n1+1"})
   void theTitleStaysOnTopWhenARuleOrASceneIsAdded(String text) throws StoryException {
-    var changed = Lecture.parse(parse(text).withRule(Rule.VERSIONED).text());
+    var changed = Lecture.parse(parse(text).only().withRule(Rule.VERSIONED).prose().text());
     var longer = LectureWriter.addScene(parse(text), Rule.VERSIONED, ClusterSettings.of(2));
 
     assertThat(List.of(changed, longer)).map(Lecture::title).containsOnly("T: U");

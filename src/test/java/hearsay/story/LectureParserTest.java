@@ -171,7 +171,9 @@ class LectureParserTest {
           ~# a: b~scene: rule pn~scene:~"rule lww" | ~# a: b~scene: rule pn~rule or-set~scene:~rule or-set
           """)
   void anotherRuleChangesOnlyItsCommand(String text, String changed) throws StoryException {
-    assertThat(parse(text).withRule(Rule.OR_SET).text()).isEqualTo(changed.replace('~', '\n'));
+    var stories = parse(text).stories().stream().map(it -> it.withRule(Rule.OR_SET)).toList();
+
+    assertThat(new Lecture(stories).text()).isEqualTo(changed.replace('~', '\n'));
   }
 
   @ParameterizedTest

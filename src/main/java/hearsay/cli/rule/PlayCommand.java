@@ -171,7 +171,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
   private Lecture withRules(@Nullable NamedRule named, List<Story> stories) throws StoryException {
     new Lecture(stories).check(story -> Optional.ofNullable(withOrder(named, story).builtIn()));
     return new Lecture(
-        stories.stream().map(it -> it.withRule(withOrder(named, it).builtIn())).toList());
+        stories.stream().map(it -> it.playedUnder(withOrder(named, it).builtIn())).toList());
   }
 
   private ObjectNode json(List<Lecture.Part> listed) {

@@ -156,7 +156,8 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   private void present(Path target) throws IOException {
-    var lecture = StoryArgument.read(spec, file, rule);
+    var written = StoryArgument.read(spec, file, rule);
+    var lecture = rule == null ? written : written.playedUnder(_ -> rule);
     try {
       var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
       createFolder();

@@ -262,9 +262,10 @@ public final class LabArguments {
       rule = Rule.OPERATIONS_CAUSAL;
     }
     if (ruleFile != null || program.command() != null) {
-      read = read.withRule(rule);
+      read = read.playedUnder(_ -> rule);
     } else if (rule != null) {
-      read = read.withRule(delivery.applyTo(spec, rule));
+      var ordered = delivery.applyTo(spec, rule);
+      read = read.playedUnder(_ -> ordered);
     }
     try {
       boolean isCustom = ruleFile != null || program.command() != null;

@@ -76,6 +76,18 @@ class LectureCommandsTest {
     assertThat(err.toString()).containsOnlyOnce(file + ": " + warning);
   }
 
+  @ParameterizedTest
+  @CsvSource({"versioned, true", "pn, false"})
+  void pageHasChoicesOnlyUnderTheirOwnRule(String rule, boolean hasChoices) throws IOException {
+    Files.writeString(
+        directory.resolve("asks.story"), "rule versioned\nask: q\nright: Zebra\nwrong: b\nn1+1\n");
+
+    output("export asks.story --as html --out asks.html --rule " + rule);
+
+    assertThat(Files.readString(directory.resolve("asks.html")).contains("Zebra"))
+        .isEqualTo(hasChoices);
+  }
+
   @Test
   void jsonDescribesTheLastSceneAndListsAll() throws IOException {
     var expected =

@@ -182,7 +182,8 @@ class StoryFilesTest {
       throws Exception {
     var onDisk = hasOtherRule ? STORY : STORY + "n1+9\n";
     var story = Lecture.parse(STORY);
-    var played = hasOtherRule ? story.withRule(Rule.VERSIONED) : story;
+    var played = hasOtherRule ? 
+ new Lecture(story.stories().stream().map(it -> it.withRule(Rule.VERSIONED)).toList()) : story;
     user.act(() -> user.model.storyFiles().play(played, file()));
     Files.writeString(file(), onDisk);
 
