@@ -1,5 +1,7 @@
 package hearsay.run;
 
+import hearsay.story.StoryWarning;
+import hearsay.story.ShownNumbers;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
@@ -65,6 +67,14 @@ public record RecordedScene(
       }
     }
     return recorded;
+  }
+
+  /// See [ShownNumbers#check].
+  public List<StoryWarning> warnings() {
+    var part = scene.source();
+    return part != null && ShownNumbers.areAskedFor(part)
+        ? ShownNumbers.in(journal).check(part)
+        : List.of();
   }
 
   private static RecordedScene play(

@@ -1,5 +1,7 @@
 package hearsay.cli.option;
 
+import hearsay.story.StoryWarning;
+import java.util.List;
 import hearsay.base.text.Printable;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
@@ -24,7 +26,7 @@ public final class StoryArgument {
   public static Lecture read(CommandSpec spec, Path file, @Nullable Rule chosen) {
     InputFile.refuseNearMiss(spec, file);
     try {
-      return warned(spec, file + ": ", StoryFile.read(file, chosen));
+      return warned(spec, file, StoryFile.read(file, chosen));
     } catch (IOException unreadable) {
       throw Usage.lines(spec, String.valueOf(unreadable.getMessage()).lines().toList());
     } catch (StoryException wrong) {
@@ -35,15 +37,21 @@ public final class StoryArgument {
   /// Like [#read], for a story that is written in the arguments.
   public static Lecture parse(CommandSpec spec, String text, @Nullable Rule chosen)
       throws StoryException {
-    return warned(spec, "", Lecture.parse(text, chosen));
+    return warned(spec, null, Lecture.parse(text, chosen));
   }
 
-  private static Lecture warned(CommandSpec spec, String place, Lecture lecture) {
-    for (var warning : lecture.warnings()) {
+  private static Lecture warned(CommandSpec spec, @Nullable Path file, Lecture lecture) {
+    warn(spec, file, lecture.warnings());
+    return lecture;
+  }
+
+  /// Prints warnings about a story, which is in `file` unless that is null.
+  public static void warn(CommandSpec spec, @Nullable Path file, List<StoryWarning> warnings) {
+    var place = file == null ? "" : file + ": ";
+    for (var warning : warnings) {
       var message = CommandTexts.get("story.warning", place + warning.message());
       spec.commandLine().getErr().println(spec.qualifiedName() + ": " + Printable.line(message));
     }
-    return lecture;
   }
 
   /// Returns the rule that the story names, or else the PN-counter.

@@ -1,5 +1,8 @@
 package hearsay.cli.rule;
 
+import hearsay.run.RecordedScene;
+import hearsay.story.ShownNumbers;
+import java.nio.file.Path;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.PathConverter;
@@ -109,6 +112,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     try {
       return playAll(
           named,
+          file,
           file == null
               ? StoryArgument.parse(spec, String.join(" ", words), chosen)
               : StoryArgument.read(spec, file, chosen));
@@ -134,7 +138,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
         || (rest.equals(List.of(word)) && isFileName && kind != FileKind.RULE);
   }
 
-  private int playAll(@Nullable NamedRule named, Lecture written)
+  private int playAll(@Nullable NamedRule named, @Nullable Path file, Lecture written)
       throws IOException, InterruptedException, StoryException {
     var scenes = written.scenes();
     boolean isListed = written.hasSceneLines() && scene.number().isEmpty();
@@ -159,12 +163,30 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     if (output.isJson()) {
       ConsoleWriter.printJson(out, json(isListed ? scenes : List.of()));
     }
+    checkAnswers(named, file, written);
     var rule = withOrder(named, last);
     output.save(rule, last);
     if (output.isOpened()) {
       StoryWindow.open(spec, rule, checked);
     }
     return ExitCode.OK;
+  }
+
+  /// The model has no journal, so the scenes that ask for a number are also played on nodes.
+  private void checkAnswers(@Nullable NamedRule named, @Nullable Path file, Lecture written) {
+    for (var part : scene.scenes(written)) {
+      var story = written.stories().get(part.story());
+      if (ShownNumbers.areAskedFor(part)
+          && withOrder(named, story) instanceof NamedRule.BuiltIn(var rule)
+          && story.ruleAfter(rule) == rule) {
+        try {
+          RecordedScene.of(written, List.of(part), _ -> ClusterSettings.of(1).withRule(rule))
+              .forEach(it -> StoryArgument.warn(spec, file, it.warnings()));
+        } catch (IOException | StoryException _) {
+          // A guess must not fail a story that has played.
+        }
+      }
+    }
   }
 
   /// Gives each story its rule, and refuses one that does not suit it before anything is printed.

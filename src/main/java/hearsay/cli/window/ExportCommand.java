@@ -160,6 +160,7 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
     var lecture = rule == null ? written : written.playedUnder(_ -> rule);
     try {
       var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
+      scenes.forEach(it -> StoryArgument.warn(spec, file, it.warnings()));
       createFolder();
       PageExport.write(
           lecture, scenes, baseName(), new PageOptions(view, labels, isBlank), target, _ -> {});

@@ -664,6 +664,7 @@ public final class LabViewModel implements AutoCloseable {
         || work.hasJob()
         || rules.hasNews()
         || gossip.isWaiting()
+        || editor.warnings().isWaiting()
         || comparison.shownProperty().get() != null
         || !recordings.progressProperty().get().isEmpty()
         || rate.isDue(realNanos, reader.unread(timeline.liveRun().journal(), PulseRate.MAX_UNREAD));
@@ -714,6 +715,7 @@ public final class LabViewModel implements AutoCloseable {
     gossip.onFrame(timeline.script(), showing.snapshot());
     steps.onFrame(showing);
     editor.onFrame();
+    editor.warnings().onFrame();
     notes.followStory(steps::storyPage);
     var scenes = steps.scenesProperty().get();
     notes.onFrame(realNanos, lessons.viewProperty().get(), scenes.scenes(), scenes.index());

@@ -88,6 +88,22 @@ class LectureCommandsTest {
         .isEqualTo(hasChoices);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "rule play asks.story, true",
+    "rule play versioned asks.story, false",
+    "export asks.story --as html --out asks.html, true",
+    "export asks.story --as html --out asks.html --rule versioned, false"
+  })
+  void answerThatIsNeverShownIsWarnedOfUnderItsOwnRule(String command, boolean isWarned)
+      throws IOException {
+    Files.writeString(
+        directory.resolve("asks.story"), "rule pn\nask: q\nright: 7 likes\nwrong: 1\nn1+1\n");
+
+    assertThat(output(command)).doesNotContain("7 likes");
+    assertThat(err.toString().contains("7 likes")).isEqualTo(isWarned);
+  }
+
   @Test
   void jsonDescribesTheLastSceneAndListsAll() throws IOException {
     var expected =

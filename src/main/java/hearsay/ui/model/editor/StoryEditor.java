@@ -28,7 +28,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -62,7 +61,7 @@ public final class StoryEditor implements Steps.Edits {
   private final ReadOnlyIntegerWrapper line = new ReadOnlyIntegerWrapper(1);
   private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
   private final ReadOnlyObjectWrapper<@Nullable Mistake> mistake = new ReadOnlyObjectWrapper<>();
-  private final ReadOnlyStringWrapper warnings = new ReadOnlyStringWrapper("");
+  private final StoryWarnings warnings;
   private boolean isOpen;
 
   /// Whether the text was just applied, which leaves the caret where the user is working.
@@ -96,6 +95,7 @@ public final class StoryEditor implements Steps.Edits {
     this.modes = modes;
     this.presentation = presentation;
     this.confirmation = confirmation;
+    warnings = new StoryWarnings(run);
   }
 
   public ReadOnlyBooleanProperty shownProperty() {
@@ -123,7 +123,11 @@ public final class StoryEditor implements Steps.Edits {
 
   /// The warnings of the text, one on each line; empty while it has typing that is not checked.
   public ReadOnlyStringProperty warningsProperty() {
-    return warnings.getReadOnlyProperty();
+    return warnings.textProperty();
+  }
+
+  public StoryWarnings warnings() {
+    return warnings;
   }
 
   /// Whether the editor may be shown, which a lesson or a practice problem forbids.
@@ -207,7 +211,7 @@ public final class StoryEditor implements Steps.Edits {
   public void type(String typed) {
     text.set(typed);
     mistake.set(null);
-    warnings.set("");
+    warnings.clear();
   }
 
   /// Whether the text has changes that are not applied.
@@ -504,19 +508,12 @@ public final class StoryEditor implements Steps.Edits {
     try {
       var story = Lecture.parse(text.get());
       player.check(story, /* isRevision= */ owner.equals(shownDocument()));
-      warn(story);
+      warnings.show(story, List.of());
       return Optional.of(story);
     } catch (StoryException wrong) {
       mark(wrong);
       return Optional.empty();
     }
-  }
-
-  private void warn(Lecture story) {
-    warnings.set(
-        story.warnings().stream()
-            .map(it -> TEXTS.get("warning", it.message()))
-            .collect(Collectors.joining("\n")));
   }
 
   private void mark(StoryException wrong) {
@@ -602,7 +599,7 @@ public final class StoryEditor implements Steps.Edits {
       } else {
         original = draft.text();
         type(original);
-        warn(draft.lecture());
+        warnings.show(draft.lecture(), List.of());
         if (!keepsCaret) {
           line.set(draft.line());
         }

@@ -1,5 +1,7 @@
 package hearsay.ui.model.editor;
 
+import java.util.List;
+import hearsay.story.StoryWarning;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.story.Lecture;
@@ -18,22 +20,40 @@ public final class WarningNotice {
   private final ObservableValue<Boolean> isProjected;
   private @Nullable Notice notice;
 
+  /// The document whose warnings may still be told, as some come late.
+  private @Nullable StoryDocument opened;
+
   public WarningNotice(Notices notices, StoryEditor editor, ObservableValue<Boolean> isProjected) {
     this.notices = notices;
     this.editor = editor;
     this.isProjected = isProjected;
-    isProjected.subscribe((_, _) -> withdraw());
-    editor.shownProperty().subscribe((_, _) -> withdraw()); // the editor lists them all
+    isProjected.subscribe((_, _) -> end());
+    editor.shownProperty().subscribe((_, _) -> end()); // the editor lists them all
   }
 
+  /// Only the answers in a file of the user's are checked, because that plays their scenes.
   public void onOpened(Lecture story) {
-    var warnings = story.warnings();
-    if (!warnings.isEmpty() && !isProjected.getValue()) {
+    opened = isProjected.getValue() ? null : editor.shownDocument();
+    if (opened != null && opened.file != null) {
+      editor.warnings().check(story, this::tell);
+    } else {
+      tell(story.warnings());
+    }
+  }
+
+  private void tell(List<StoryWarning> warnings) {
+    if (!warnings.isEmpty() && editor.shownDocument().equals(opened) && editor.isAvailable()) {
+      withdraw();
       var first = new ProcessNames.Verbatim(warnings.getFirst().message());
       var problem = TEXTS.phrase("warning.opened", first, warnings.size() - 1);
       notice = new Notice(problem, TEXTS.phrase("repair"), editor::open, /* isInfo= */ true);
       notices.add(notice);
     }
+  }
+
+  private void end() {
+    opened = null;
+    withdraw();
   }
 
   private void withdraw() {

@@ -114,8 +114,8 @@ public final class StoryPlayer {
               story,
               /* isRevision= */ false,
               () -> {
-                onOpened.accept(story);
                 opened.run();
+                onOpened.accept(story);
               });
         });
       } catch (StoryException wrong) {

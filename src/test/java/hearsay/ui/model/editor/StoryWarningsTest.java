@@ -2,6 +2,7 @@ package hearsay.ui.model.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import hearsay.ui.model.message.Notice;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoryWarningsTest {
   private static final String STORY = "nodes 3; manual off\nsay: First n1 crashes,\ncrash n1\n";
+  private static final String SLIP = "nodes 3; manual off\nask: q\nright: 7 likes\nwrong: 1\nn1+4\n";
 
   @AutoClose private final Author user = new Author();
   private final List<Notice> notices = user.model.notices().shown();
@@ -63,6 +65,75 @@ class StoryWarningsTest {
 
     assertThat(notices).isEmpty();
     assertThat(user.editor.warningsProperty().get()).contains(warning);
+  }
+
+  private void awaitCheck() {
+    user.lab.until(() -> !user.editor.warnings().isWaiting());
+  }
+
+  @Test
+  void editorWarnsOfAnAnswerUntilAClickShowsIt() {
+    user.play(SLIP);
+    user.act(user.editor::open);
+    awaitCheck();
+    assertThat(user.editor.warningsProperty().get()).contains("7 likes");
+
+    user.next();
+    user.next();
+    user.act(() -> user.model.operations().operate("n2", 3));
+    awaitCheck();
+
+    assertThat(user.text()).contains("n2+3");
+    assertThat(user.editor.warningsProperty().get()).isEmpty();
+  }
+
+  @Test
+  void sceneWithOtherWordsIsNotPlayedAgain() throws StoryException {
+    user.editor.warnings().show(Lecture.parse(SLIP), List.of());
+    assertThat(user.editor.warningsProperty().get()).isEmpty();
+    awaitCheck();
+
+    user.editor.warnings().show(Lecture.parse("say: s\n" + SLIP.replace('7', '8')), List.of());
+
+    assertThat(user.editor.warnings().isWaiting()).isFalse();
+    assertThat(user.editor.warningsProperty().get()).contains("8 likes");
+  }
+
+  @Test
+  void typingDropsAWarningThatIsStillToCome() throws StoryException {
+    user.editor.warnings().show(Lecture.parse(SLIP), List.of());
+
+    user.editor.type("n1+1");
+    awaitCheck();
+
+    assertThat(user.editor.warningsProperty().get()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void openedFileWarnsOfAnAnswerUnlessAClassHasLookedSince(boolean wasProjected)
+      throws IOException, StoryException {
+    var file = Files.writeString(directory.resolve("mine.story"), SLIP);
+    user.model.storyFiles().play(Lecture.parse(SLIP), file);
+    var wasWaiting = new AtomicBoolean();
+
+    user.model.storyFiles().run().submit(() -> {
+      wasWaiting.set(user.editor.warnings().isWaiting());
+      project(wasProjected);
+      project(false);
+    });
+    awaitCheck();
+
+    assertThat(wasWaiting).isTrue();
+    assertThat(notices).filteredOn(it -> it.text().contains("7 likes")).hasSize(wasProjected ? 0 : 1);
+  }
+
+  @Test
+  void storyThatIsNoFileOfTheUsersIsNotPlayed() {
+    user.play(SLIP);
+    awaitCheck();
+
+    assertThat(notices).isEmpty();
   }
 
   @Test
