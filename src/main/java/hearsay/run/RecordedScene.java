@@ -1,7 +1,5 @@
 package hearsay.run;
 
-import hearsay.story.StoryWarning;
-import hearsay.story.ShownNumbers;
 import hearsay.cluster.clock.Pace;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.journal.Journal;
@@ -9,8 +7,10 @@ import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
+import hearsay.story.ShownNumbers;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
+import hearsay.story.StoryWarning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

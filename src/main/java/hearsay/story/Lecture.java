@@ -1,7 +1,5 @@
 package hearsay.story;
 
-import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Command;
 import java.util.ArrayList;
@@ -9,8 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +129,8 @@ public record Lecture(List<Story> stories, List<StoryWarning> warnings) {
   /// Gives each story the rule at its index; see [Story#playedUnder].
   public Lecture playedUnder(IntFunction<@Nullable Rule> rules) {
     var played =
-        IntStream.range(0, stories.size()).mapToObj(i -> stories.get(i).playedUnder(rules.apply(i)));
+        IntStream.range(0, stories.size())
+            .mapToObj(i -> stories.get(i).playedUnder(rules.apply(i)));
     return new Lecture(played.toList(), warnings);
   }
 

@@ -5,6 +5,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.spacetime.EventLabels;
+import hearsay.journal.steps.StepLog;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -12,15 +13,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/// The numbers that a played scene shows at any time: the cards' values, the results of reads, the
-/// true total, and what is lost in the end. A right answer that is another number may be a slip.
+/// The numbers that a played scene shows: the cards' values, the results of reads, the true total,
+/// and what is lost in the end. A right answer that is another number may be a slip.
 public record ShownNumbers(Set<BigInteger> numbers) {
   /// Passes every answer. It stands for a scene about other numbers, as with carts and rounds.
   public static final ShownNumbers UNKNOWN = new ShownNumbers(Set.of());
 
   /// A whole number, with a currency or followed by words.
   private static final Pattern NUMBER =
-      Pattern.compile("\\p{Sc}?(?:\\+|([-−–]))?\\p{Sc}?(\\d+)(?:\\h?\\p{Sc})?(?:\\h[\\p{L}\\h]+)?\\.?");
+      Pattern.compile(
+          "\\p{Sc}?(?:\\+|([-−–]))?\\p{Sc}?(\\d+)(?:\\h?\\p{Sc})?(?:\\h[\\p{L}\\h]+)?\\.?");
 
   private record Answer(int line, String text, BigInteger number) {}
 
@@ -28,17 +30,22 @@ public record ShownNumbers(Set<BigInteger> numbers) {
     numbers = Set.copyOf(numbers);
   }
 
+  /// Reads the cards only before and after each step, because a versioned counter passes through
+  /// every smaller number in an instant.
   public static ShownNumbers in(Journal played) {
     var numbers = new HashSet<BigInteger>();
+    var steps = StepLog.of(played).stream().flatMap(it -> Stream.of(it.begin(), it.end()));
     var now = played.base();
-    for (var entry : JournalPages.forward(played, played.begin(), played.end()).toList()) {
-      now = played.snapshotAt(entry.position() + 1, now);
+    for (long position : Stream.concat(steps, Stream.of(played.end())).toList()) {
+      now = played.snapshotAt(position, now);
       if (now.rounds().isOn()
           || !now.running().stream().allMatch(it -> it.state() instanceof CounterState)) {
         return UNKNOWN;
       }
       now.running().forEach(it -> numbers.add(it.shownValue()));
       numbers.add(now.operations().value());
+    }
+    for (var entry : JournalPages.forward(played, played.begin(), played.end()).toList()) {
       if (entry.event() instanceof JournalEvent.RequestEvent it && it.request().state() != null) {
         numbers.add(it.request().state().value());
       }

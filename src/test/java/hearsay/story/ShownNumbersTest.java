@@ -54,6 +54,8 @@ class ShownNumbersTest {
           rule versioned; n1+5; together n1 +1, n2 +1          ! 1           ! false
           rule versioned; n1+5; together n1 +1, n2 +1          ! 2           ! true
           manual on; n1+1; n2+2; n3+4; consistency write 1 read 2; read at n2; m1>n3; m2>n2 ! 6 ! false
+          rule versioned; together n1 +5, n2 +3                ! 4           ! true
+          n1+4; crash n2; restart n2                           ! 0           ! false
           rule or-set; n1+milk                                 ! 7           ! false
           gossip push; n1+1                                    ! 7           ! false
           show inside; n1+1                                    ! 13 bytes    ! false

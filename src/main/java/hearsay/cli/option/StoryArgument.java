@@ -1,7 +1,5 @@
 package hearsay.cli.option;
 
-import hearsay.story.StoryWarning;
-import java.util.List;
 import hearsay.base.text.Printable;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.Usage;
@@ -10,8 +8,10 @@ import hearsay.story.Lecture;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.story.StoryFile;
+import hearsay.story.StoryWarning;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;

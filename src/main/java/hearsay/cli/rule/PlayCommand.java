@@ -1,8 +1,5 @@
 package hearsay.cli.rule;
 
-import hearsay.run.RecordedScene;
-import hearsay.story.ShownNumbers;
-import java.nio.file.Path;
 import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.PathConverter;
@@ -15,9 +12,11 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.file.Recording;
+import hearsay.run.RecordedScene;
 import hearsay.run.StoryRecorder;
 import hearsay.story.FileKind;
 import hearsay.story.Lecture;
+import hearsay.story.ShownNumbers;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.verify.rule.DeliveryReport;
@@ -32,6 +31,7 @@ import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

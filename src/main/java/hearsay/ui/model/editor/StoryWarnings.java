@@ -35,7 +35,8 @@ public final class StoryWarnings {
   /// The scenes of the latest text, by all that decides how they play.
   private Map<List<?>, CompletableFuture<ShownNumbers>> played = Map.of();
 
-  private CompletableFuture<ShownNumbers> latest = CompletableFuture.completedFuture(ShownNumbers.UNKNOWN);
+  private CompletableFuture<ShownNumbers> latest =
+      CompletableFuture.completedFuture(ShownNumbers.UNKNOWN);
   private @Nullable Runnable whenPlayed;
 
   StoryWarnings(RunController run) {

@@ -1,12 +1,12 @@
 package hearsay.ui.model.editor;
 
-import java.util.List;
-import hearsay.story.StoryWarning;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.Texts;
 import hearsay.story.Lecture;
+import hearsay.story.StoryWarning;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
+import java.util.List;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 

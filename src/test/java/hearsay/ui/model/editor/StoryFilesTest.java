@@ -182,8 +182,10 @@ class StoryFilesTest {
       throws Exception {
     var onDisk = hasOtherRule ? STORY : STORY + "n1+9\n";
     var story = Lecture.parse(STORY);
-    var played = hasOtherRule ? 
- new Lecture(story.stories().stream().map(it -> it.withRule(Rule.VERSIONED)).toList()) : story;
+    var played =
+        hasOtherRule
+            ? new Lecture(story.stories().stream().map(it -> it.withRule(Rule.VERSIONED)).toList())
+            : story;
     user.act(() -> user.model.storyFiles().play(played, file()));
     Files.writeString(file(), onDisk);
 

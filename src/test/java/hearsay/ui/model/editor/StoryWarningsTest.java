@@ -2,7 +2,6 @@ package hearsay.ui.model.editor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import hearsay.story.Lecture;
 import hearsay.story.StoryException;
 import hearsay.ui.model.message.Notice;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoryWarningsTest {
   private static final String STORY = "nodes 3; manual off\nsay: First n1 crashes,\ncrash n1\n";
-  private static final String SLIP = "nodes 3; manual off\nask: q\nright: 7 likes\nwrong: 1\nn1+4\n";
+  private static final String SLIP =
+      "nodes 3; manual off\nask: q\nright: 7 likes\nwrong: 1\nn1+4\n";
 
   @AutoClose private final Author user = new Author();
   private final List<Notice> notices = user.model.notices().shown();
@@ -117,15 +118,20 @@ class StoryWarningsTest {
     user.model.storyFiles().play(Lecture.parse(SLIP), file);
     var wasWaiting = new AtomicBoolean();
 
-    user.model.storyFiles().run().submit(() -> {
-      wasWaiting.set(user.editor.warnings().isWaiting());
-      project(wasProjected);
-      project(false);
-    });
+    user.model
+        .storyFiles()
+        .run()
+        .submit(() -> {
+          wasWaiting.set(user.editor.warnings().isWaiting());
+          project(wasProjected);
+          project(false);
+        });
     awaitCheck();
 
     assertThat(wasWaiting).isTrue();
-    assertThat(notices).filteredOn(it -> it.text().contains("7 likes")).hasSize(wasProjected ? 0 : 1);
+    assertThat(notices)
+        .filteredOn(it -> it.text().contains("7 likes"))
+        .hasSize(wasProjected ? 0 : 1);
   }
 
   @Test
