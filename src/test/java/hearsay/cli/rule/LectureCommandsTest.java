@@ -78,6 +78,7 @@ class LectureCommandsTest {
 
   @ParameterizedTest
   @CsvSource({"versioned, true", "pn, false"})
+  @Tag("long")
   void pageHasChoicesOnlyUnderTheirOwnRule(String rule, boolean hasChoices) throws IOException {
     Files.writeString(
         directory.resolve("asks.story"), "rule versioned\nask: q\nright: Zebra\nwrong: b\nn1+1\n");
@@ -95,6 +96,7 @@ class LectureCommandsTest {
     "export asks.story --as html --out asks.html, true",
     "export asks.story --as html --out asks.html --rule versioned, false"
   })
+  @Tag("long")
   void answerThatIsNeverShownIsWarnedOfUnderItsOwnRule(String command, boolean isWarned)
       throws IOException {
     Files.writeString(
