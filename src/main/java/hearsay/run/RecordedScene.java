@@ -7,8 +7,10 @@ import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEntry;
 import hearsay.story.Lecture;
 import hearsay.story.Press;
+import hearsay.story.ShownNumbers;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
+import hearsay.story.StoryWarning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,6 +67,14 @@ public record RecordedScene(
       }
     }
     return recorded;
+  }
+
+  /// See [ShownNumbers#check].
+  public List<StoryWarning> warnings() {
+    var part = scene.source();
+    return part != null && ShownNumbers.areAskedFor(part)
+        ? ShownNumbers.in(journal).check(part)
+        : List.of();
   }
 
   private static RecordedScene play(

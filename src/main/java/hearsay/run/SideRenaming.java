@@ -31,7 +31,8 @@ public final class SideRenaming {
     return old.isEmpty() && !name.isEmpty()
         ? firstName(place, node, name)
         : new Renaming(
-            now.names(), it -> it.stream().map(step -> renamed(step, old.replace(' ', '_'), name)).toList());
+            now.names(),
+            it -> it.stream().map(step -> renamed(step, old.replace(' ', '_'), name)).toList());
   }
 
   /// Lists the names that the planned and the taken steps of a run give to sides.

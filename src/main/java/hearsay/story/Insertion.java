@@ -43,7 +43,7 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
       // Without a `nodes` line, naming a node that has joined would enlarge the first cluster.
       var longer = Story.parse(parse(text).withNodes(story.opening().nodes()).prose().text());
       parse(text).check(rule);
-      return longer;
+      return longer.playedUnder(story.rule());
     } catch (StoryException wrong) {
       throw invalid(text, wrong.line());
     }
@@ -124,9 +124,10 @@ public record Insertion(int steps, int words, List<String> lines, boolean renumb
             .flatMap(it -> it);
     var later =
         Stream.of(
-                // An added press has the line of the words that it repeats.
+                // An added press has the line of the press before it.
                 spoken.stream()
                     .skip(words)
+                    .filter(it -> it.content() instanceof Cue.Words own && !own.text().isEmpty())
                     .map(Cue::line)
                     .filter(line -> said.stream().noneMatch(it -> it.line() == line)),
                 part.cues().stream()

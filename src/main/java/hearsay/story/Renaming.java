@@ -118,7 +118,11 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
             .limit(1)
             .forEach(it ->
                 warnings.add(
-                    StoryWarning.of(at, "advice.renamed", ProcessNames.spaced(it), ProcessNames.spaced(former.get(it)))));
+                    StoryWarning.of(
+                        at,
+                        "advice.renamed",
+                        ProcessNames.spaced(it),
+                        ProcessNames.spaced(former.get(it)))));
       }
     }
     return warnings;
@@ -126,7 +130,9 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
 
   private static boolean uses(String text, String name) {
     var words = Pattern.quote(ProcessNames.spaced(name));
-    return Pattern.compile("(?U)(?<!\\w)" + words + "s?(?!\\w)").matcher(ProcessNames.spaced(text)).find();
+    return Pattern.compile("(?U)(?<!\\w)" + words + "s?(?!\\w)")
+        .matcher(ProcessNames.spaced(text))
+        .find();
   }
 
   /// Applies [#steps] to entries whose commands are all steps.
@@ -150,7 +156,7 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
       }
     }
     texts.set(scene.story(), story.prose().text());
-    return Lecture.parse(String.join("", texts));
+    return Lecture.parse(String.join("", texts)).playedUnder(i -> lecture.stories().get(i).rule());
   }
 
   private Story withNodeNames(Story story) throws StoryException {
@@ -226,7 +232,8 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
   private Story withStep(Story story, int index, Story.Entry step) throws StoryException {
     var wanted = new ArrayList<>(story.entries());
     wanted.set(index, step);
-    var notation = step.prefix() + ShortNotation.normalized(names.inNotation(step.command().toString()));
+    var notation =
+        step.prefix() + ShortNotation.normalized(names.inNotation(step.command().toString()));
     var lines = story.prose().text().split("\n", -1);
     int at = Math.max(0, story.sources().get(index).place().line() - 1);
     var line = lines[at];

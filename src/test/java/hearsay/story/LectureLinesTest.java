@@ -69,8 +69,16 @@ class LectureLinesTest {
           scene: A~say: b~board: c~say: d~board:~say: e => SCENE(A)* SAY(b)* SAY(d)[c]* SAY(e)*
           scene: A~show diagram~say: b => SCENE(A) SAY(b)
           ask: q~wrong: a~right: b~n1+1~n1+1~say: c~say: d => SCENE ASK(q)? 1? 2? SAY(c)! SAY(d)
-          ask: q~note: n~RIGHT : a~~right: b~n1+1~n1+1~ask: r~say: s => SCENE ASK(q)?{n} 1? 2! ASK(r) SAY(s)
-          ask: q~wrong: a~right: b~caption: c~n1+1 n1+1~scene:~say: d => SCENE ASK(q)? 2(c)! SCENE SAY(d)
+          ask: q~note: n~RIGHT : a~~right: b~n1+1~n1+1~ask: r~say: s => SCENE ASK(q)?{n} 1? 2? SAY! ASK(r) SAY(s)
+          ask: q~wrong: a~right: b~caption: c~n1+1 n1+1~scene:~say: d => SCENE ASK(q)? 2(c)? SAY! SCENE SAY(d)
+          ask: q~wrong: a~right: b~n1+1~note: n~start over~n1+1 => SCENE ASK(q)? 1?{n} SAY! SCENE 1
+          ask: q~wrong: a~right: b~n1+1~start over~say: c => SCENE ASK(q)? 1? SAY! SCENE SAY(c)
+          manual off; pause; n1+1~ask: q~wrong: a~right: b~play => SCENE 2 ASK(q)? 3? SAY!
+          manual off; pause; n1+1~ask: q~wrong: a~right: b~play~say: c => SCENE 2 ASK(q)? 3? SAY(c)!
+          manual off; pause; n1+1~ask: q~wrong: a~right: b~play; n1+1~say: c => SCENE 2 ASK(q)? 4? SAY(c)!
+          manual off; pause; n1+1~ask: q~play~say: c => SCENE 2 ASK(q) SAY(c)
+          manual off~ask: q~wrong: a~right: b~n1+1; pause~say: c => SCENE ASK(q)? 1? SAY(c)!
+          manual off; crash n1~ask: q~wrong: a~right: b~pause; restart n1; play~say: c => SCENE 1 ASK(q)? 3? 4? SAY(c)!
           ask: q~wrong: a~right: b~note: n => SCENE ASK(q)?{n} SAY(q)!
           ask: q~wrong: a~right: b~ask: r~n1+1 => SCENE ASK(q)? SAY(q)! ASK(r) 1
           ask: q~wrong: a~right: b~start over~say: c => SCENE ASK(q)? SAY(q)! SCENE SAY(c)
@@ -196,7 +204,7 @@ class LectureLinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"# a: b~title: T: U~n1+1", "title: T: U~~scene: A~n1+1"})
   void theTitleStaysOnTopWhenARuleOrASceneIsAdded(String text) throws StoryException {
-    var changed = Lecture.parse(parse(text).withRule(Rule.VERSIONED).text());
+    var changed = Lecture.parse(parse(text).only().withRule(Rule.VERSIONED).prose().text());
     var longer = LectureWriter.addScene(parse(text), Rule.VERSIONED, ClusterSettings.of(2));
 
     assertThat(List.of(changed, longer)).map(Lecture::title).containsOnly("T: U");

@@ -12,9 +12,11 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.rule.RuleFault;
 import hearsay.journal.file.Recording;
+import hearsay.run.RecordedScene;
 import hearsay.run.StoryRecorder;
 import hearsay.story.FileKind;
 import hearsay.story.Lecture;
+import hearsay.story.ShownNumbers;
 import hearsay.story.Story;
 import hearsay.story.StoryException;
 import hearsay.verify.rule.DeliveryReport;
@@ -29,6 +31,7 @@ import hearsay.verify.rule.program.RuleProgram;
 import hearsay.verify.rule.program.RuleSource;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,6 +112,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     try {
       return playAll(
           named,
+          file,
           file == null
               ? StoryArgument.parse(spec, String.join(" ", words), chosen)
               : StoryArgument.read(spec, file, chosen));
@@ -134,7 +138,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
         || (rest.equals(List.of(word)) && isFileName && kind != FileKind.RULE);
   }
 
-  private int playAll(@Nullable NamedRule named, Lecture written)
+  private int playAll(@Nullable NamedRule named, @Nullable Path file, Lecture written)
       throws IOException, InterruptedException, StoryException {
     var scenes = written.scenes();
     boolean isListed = written.hasSceneLines() && scene.number().isEmpty();
@@ -159,6 +163,7 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     if (output.isJson()) {
       ConsoleWriter.printJson(out, json(isListed ? scenes : List.of()));
     }
+    checkAnswers(named, file, written);
     var rule = withOrder(named, last);
     output.save(rule, last);
     if (output.isOpened()) {
@@ -167,11 +172,28 @@ final class PlayCommand implements Callable<Integer>, CommandFiles.User {
     return ExitCode.OK;
   }
 
+  /// The model has no journal, so the scenes that ask for a number are also played on nodes.
+  private void checkAnswers(@Nullable NamedRule named, @Nullable Path file, Lecture written) {
+    for (var part : scene.scenes(written)) {
+      var story = written.stories().get(part.story());
+      if (ShownNumbers.areAskedFor(part)
+          && withOrder(named, story) instanceof NamedRule.BuiltIn(var rule)
+          && story.ruleAfter(rule) == rule) {
+        try {
+          RecordedScene.of(written, List.of(part), _ -> ClusterSettings.of(1).withRule(rule))
+              .forEach(it -> StoryArgument.warn(spec, file, it.warnings()));
+        } catch (IOException | StoryException _) {
+          // A guess must not fail a story that has played.
+        }
+      }
+    }
+  }
+
   /// Gives each story its rule, and refuses one that does not suit it before anything is printed.
   private Lecture withRules(@Nullable NamedRule named, List<Story> stories) throws StoryException {
     new Lecture(stories).check(story -> Optional.ofNullable(withOrder(named, story).builtIn()));
     return new Lecture(
-        stories.stream().map(it -> it.withRule(withOrder(named, it).builtIn())).toList());
+        stories.stream().map(it -> it.playedUnder(withOrder(named, it).builtIn())).toList());
   }
 
   private ObjectNode json(List<Lecture.Part> listed) {

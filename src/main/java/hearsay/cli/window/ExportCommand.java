@@ -159,9 +159,11 @@ public final class ExportCommand implements Callable<Integer>, CommandFiles.User
   }
 
   private void present(Path target) throws IOException {
-    var lecture = StoryArgument.read(spec, file, rule);
+    var written = StoryArgument.read(spec, file, rule);
+    var lecture = rule == null ? written : written.playedUnder(_ -> rule);
     try {
       var scenes = RecordedScene.of(lecture, scene.scenes(lecture), this::settings);
+      scenes.forEach(it -> StoryArgument.warn(spec, file, it.warnings()));
       createFolder();
       PageExport.write(
           lecture, scenes, baseName(), new PageOptions(view, labels, isBlank), target, _ -> {});

@@ -76,6 +76,36 @@ class LectureCommandsTest {
     assertThat(err.toString()).containsOnlyOnce(file + ": " + warning);
   }
 
+  @ParameterizedTest
+  @CsvSource({"versioned, true", "pn, false"})
+  @Tag("long")
+  void pageHasChoicesOnlyUnderTheirOwnRule(String rule, boolean hasChoices) throws IOException {
+    Files.writeString(
+        directory.resolve("asks.story"), "rule versioned\nask: q\nright: Zebra\nwrong: b\nn1+1\n");
+
+    output("export asks.story --as html --out asks.html --rule " + rule);
+
+    assertThat(Files.readString(directory.resolve("asks.html")).contains("Zebra"))
+        .isEqualTo(hasChoices);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rule play asks.story, true",
+    "rule play versioned asks.story, false",
+    "export asks.story --as html --out asks.html, true",
+    "export asks.story --as html --out asks.html --rule versioned, false"
+  })
+  @Tag("long")
+  void answerThatIsNeverShownIsWarnedOfUnderItsOwnRule(String command, boolean isWarned)
+      throws IOException {
+    Files.writeString(
+        directory.resolve("asks.story"), "rule pn\nask: q\nright: 7 likes\nwrong: 1\nn1+1\n");
+
+    assertThat(output(command)).doesNotContain("7 likes");
+    assertThat(err.toString().contains("7 likes")).isEqualTo(isWarned);
+  }
+
   @Test
   void jsonDescribesTheLastSceneAndListsAll() throws IOException {
     var expected =

@@ -6,7 +6,6 @@ import hearsay.journal.merge.MergeTable;
 import hearsay.journal.merge.MergeTable.Cell;
 import hearsay.journal.merge.MergeTable.Fate;
 import hearsay.journal.merge.MergeTable.Row;
-import hearsay.ui.draw.FittedLine;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.TextWidth;
@@ -26,7 +25,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   private static final double PADDING = 0.5;
   private static final double GAP = 0.2;
 
-  /// The most of the width that the names take.
+  /// The most of the width that the column of names takes. A longer name moves the rest of its row.
   private static final double NAME_SHARE = 0.35;
 
   private record Placed(Cell cell, Box box) {}
@@ -133,7 +132,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   /// A side of one node is known by that node.
   private String name(Row row) {
     var name = row.nodes().matches("[\\p{L}\\p{N}]+") ? row.nodes() : row.name();
-    return FittedLine.of(name, table.names(), font, NAME_SHARE * width, font).text();
+    return widthOf(name) <= NAME_SHARE * width ? name : table.names().in(name);
   }
 
   private double widthOf(String text) {

@@ -156,10 +156,7 @@ public record SetupChanges(
   private void keepNames(Lecture before) {
     if (run.script().place().run().isTrial() && editor.revisions().canAdopt()) {
       var after = run.draft().lecture();
-      editor
-          .revisions()
-          .change(
-              before, after, () -> warnings.show(editor.text().shownDocument().staleWords(after)));
+      editor.revisions().change(before, after, () -> warnings.onRenamed(after));
     }
   }
 }

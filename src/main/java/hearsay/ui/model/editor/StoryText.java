@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
 import javafx.beans.property.ReadOnlyBooleanWrapper;
@@ -43,7 +42,7 @@ public final class StoryText {
   private final ReadOnlyIntegerWrapper line = new ReadOnlyIntegerWrapper(1);
   private final ReadOnlyStringWrapper status = new ReadOnlyStringWrapper("");
   private final ReadOnlyObjectWrapper<@Nullable Mistake> mistake = new ReadOnlyObjectWrapper<>();
-  private final ReadOnlyStringWrapper warnings = new ReadOnlyStringWrapper("");
+  private final StoryWarnings warnings;
   private boolean isOpen;
 
   /// Whether the text was just applied, which leaves the caret where the user is working.
@@ -65,6 +64,7 @@ public final class StoryText {
     this.run = run;
     this.player = player;
     this.presentation = presentation;
+    warnings = new StoryWarnings(run);
   }
 
   ReadOnlyBooleanProperty shownProperty() {
@@ -90,9 +90,9 @@ public final class StoryText {
     return mistake.getReadOnlyProperty();
   }
 
-  /// The warnings of the text, one on each line; empty while it has typing that is not checked.
-  public ReadOnlyStringProperty warningsProperty() {
-    return warnings.getReadOnlyProperty();
+  /// They are empty while the text has typing that is not checked.
+  public StoryWarnings warnings() {
+    return warnings;
   }
 
   /// Whether the editor may be shown, which a lesson or a practice problem forbids.
@@ -142,7 +142,7 @@ public final class StoryText {
   public void type(String typed) {
     text.set(typed);
     mistake.set(null);
-    warnings.set("");
+    warnings.clear();
   }
 
   /// Whether the text has changes that are not applied.
@@ -216,10 +216,7 @@ public final class StoryText {
   }
 
   private void warn(Lecture story) {
-    warnings.set(
-        Stream.concat(story.warnings().stream(), owner.staleWords(story).stream())
-            .map(it -> TEXTS.get("warning", it.message()))
-            .collect(Collectors.joining("\n")));
+    warnings.show(story, owner.staleWords(story));
   }
 
   private void mark(StoryException wrong) {

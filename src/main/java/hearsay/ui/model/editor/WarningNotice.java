@@ -20,25 +20,49 @@ public final class WarningNotice {
   private final ObservableValue<Boolean> isProjected;
   private @Nullable Notice notice;
 
+  /// The document whose warnings may still be told, as some come late.
+  private @Nullable StoryDocument opened;
+
   public WarningNotice(Notices notices, StoryEditor editor, ObservableValue<Boolean> isProjected) {
     this.notices = notices;
     this.editor = editor;
     this.isProjected = isProjected;
-    isProjected.subscribe((_, _) -> withdraw());
-    editor.shownProperty().subscribe((_, _) -> withdraw()); // the editor lists them all
+    isProjected.subscribe((_, _) -> end());
+    editor.shownProperty().subscribe((_, _) -> end()); // the editor lists them all
   }
 
+  /// Only the answers in a file of the user's are checked, because that plays their scenes.
   public void onOpened(Lecture story) {
-    show(story.warnings());
+    opened = isProjected.getValue() ? null : editor.text().shownDocument();
+    if (opened != null && opened.file != null) {
+      editor.text().warnings().check(story, this::tell);
+    } else {
+      tell(story.warnings());
+    }
   }
 
-  void show(List<StoryWarning> warnings) {
-    if (!warnings.isEmpty() && !isProjected.getValue() && !editor.shownProperty().get()) {
+  /// Warns of words that still use an old name, unless the editor lists them.
+  void onRenamed(Lecture story) {
+    var document = editor.text().shownDocument();
+    opened = isProjected.getValue() || editor.shownProperty().get() ? null : document;
+    tell(document.staleWords(story));
+  }
+
+  private void tell(List<StoryWarning> warnings) {
+    if (!warnings.isEmpty()
+        && editor.text().shownDocument().equals(opened)
+        && editor.isAvailable()) {
+      withdraw();
       var first = new ProcessNames.Verbatim(warnings.getFirst().message());
       var problem = TEXTS.phrase("warning.opened", first, warnings.size() - 1);
       notice = new Notice(problem, TEXTS.phrase("repair"), editor::open, /* isInfo= */ true);
       notices.add(notice);
     }
+  }
+
+  private void end() {
+    opened = null;
+    withdraw();
   }
 
   private void withdraw() {

@@ -194,7 +194,7 @@ public final class StoryPane extends VBox {
     warnings.setId("storyWarnings");
     warnings.setMinHeight(USE_PREF_SIZE);
     warnings.setMaxWidth(Double.MAX_VALUE);
-    warnings.textProperty().bind(editor.text().warningsProperty());
+    warnings.textProperty().bind(editor.text().warnings().textProperty());
     warnings.textProperty().subscribe(text -> Visibility.set(warnings, !text.isEmpty()));
     var remarks = new VBox(status, warnings);
     remarks.getStyleClass().add("story-remarks");

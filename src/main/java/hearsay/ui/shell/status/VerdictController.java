@@ -1,9 +1,9 @@
 package hearsay.ui.shell.status;
 
-import hearsay.journal.verdict.Settling;
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.GossipText;
+import hearsay.journal.verdict.Settling;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
@@ -322,7 +322,8 @@ public final class VerdictController {
     if (viewModel.study().scenes().watchingProperty().get().isPresent()) {
       return ""; // the buttons beside the bar say what comes next
     }
-    if (viewModel.timeline().script().outline().timesOutAtNext() && !viewModel.lessons().isPlaying()) {
+    if (viewModel.timeline().script().outline().timesOutAtNext()
+        && !viewModel.lessons().isPlaying()) {
       return TEXTS.get("hint.timeout");
     }
     if (viewModel.presentation().get().next() == Presentation.Next.RETURNS

@@ -108,7 +108,7 @@ class RenamedStoryTest {
 
     assertThat(author.model.notices().shown()).hasSize(isProjected ? 0 : 1);
     author.act(author.editor::open);
-    assertThat(author.editor.text().warningsProperty().get().lines())
+    assertThat(author.editor.text().warnings().textProperty().get().lines())
         .singleElement()
         .asString()
         .contains("4", "Ana", "Eva");

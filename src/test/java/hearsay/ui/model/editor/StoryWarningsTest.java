@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoryWarningsTest {
   private static final String STORY = "nodes 3; manual off\nsay: First n1 crashes,\ncrash n1\n";
+  private static final String SLIP =
+      "nodes 3; manual off\nask: q\nright: 7 likes\nwrong: 1\nn1+4\n";
 
   @AutoClose private final Author user = new Author();
   private final List<Notice> notices = user.model.notices().shown();
@@ -40,7 +43,7 @@ class StoryWarningsTest {
     var file = directory.resolve("new.story");
     user.act(user.editor::open);
     user.act(() -> user.editor.text().type(STORY));
-    assertThat(user.editor.text().warningsProperty().get()).isEmpty();
+    assertThat(user.editor.text().warnings().textProperty().get()).isEmpty();
 
     if (isSaved) {
       user.save(file);
@@ -49,7 +52,7 @@ class StoryWarningsTest {
       user.act(user.editor.revisions()::apply);
     }
 
-    assertThat(user.editor.text().warningsProperty().get()).contains(warning);
+    assertThat(user.editor.text().warnings().textProperty().get()).contains(warning);
     assertThat(user.editor.text().mistakeProperty().get()).isNull();
     assertThat(user.editor.text().isEdited()).isFalse();
   }
@@ -62,7 +65,84 @@ class StoryWarningsTest {
     user.act(notices.getFirst().action());
 
     assertThat(notices).isEmpty();
-    assertThat(user.editor.text().warningsProperty().get()).contains(warning);
+    assertThat(user.editor.text().warnings().textProperty().get()).contains(warning);
+  }
+
+  private void awaitCheck() {
+    user.lab.until(() -> !user.editor.text().warnings().isWaiting());
+  }
+
+  @Test
+  void editorWarnsOfAnAnswerUntilAClickShowsIt() {
+    user.play(SLIP);
+    user.act(user.editor::open);
+    awaitCheck();
+    assertThat(user.editor.text().warnings().textProperty().get()).contains("7 likes");
+
+    user.next();
+    user.next();
+    user.act(() -> user.model.operations().operate("n2", 3));
+    awaitCheck();
+
+    assertThat(user.text()).contains("n2+3");
+    assertThat(user.editor.text().warnings().textProperty().get()).isEmpty();
+  }
+
+  @Test
+  void sceneWithOtherWordsIsNotPlayedAgain() throws StoryException {
+    user.editor.text().warnings().show(Lecture.parse(SLIP), List.of());
+    assertThat(user.editor.text().warnings().textProperty().get()).isEmpty();
+    awaitCheck();
+
+    user.editor
+        .text()
+        .warnings()
+        .show(Lecture.parse("say: s\n" + SLIP.replace('7', '8')), List.of());
+
+    assertThat(user.editor.text().warnings().isWaiting()).isFalse();
+    assertThat(user.editor.text().warnings().textProperty().get()).contains("8 likes");
+  }
+
+  @Test
+  void typingDropsAWarningThatIsStillToCome() throws StoryException {
+    user.editor.text().warnings().show(Lecture.parse(SLIP), List.of());
+
+    user.editor.text().type("n1+1");
+    awaitCheck();
+
+    assertThat(user.editor.text().warnings().textProperty().get()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void openedFileWarnsOfAnAnswerUnlessAClassHasLookedSince(boolean wasProjected)
+      throws IOException, StoryException {
+    var file = Files.writeString(directory.resolve("mine.story"), SLIP);
+    user.model.storyFiles().play(Lecture.parse(SLIP), file);
+    var wasWaiting = new AtomicBoolean();
+
+    user.model
+        .storyFiles()
+        .run()
+        .submit(() -> {
+          wasWaiting.set(user.editor.text().warnings().isWaiting());
+          project(wasProjected);
+          project(false);
+        });
+    awaitCheck();
+
+    assertThat(wasWaiting).isTrue();
+    assertThat(notices)
+        .filteredOn(it -> it.text().contains("7 likes"))
+        .hasSize(wasProjected ? 0 : 1);
+  }
+
+  @Test
+  void storyThatIsNoFileOfTheUsersIsNotPlayed() {
+    user.play(SLIP);
+    awaitCheck();
+
+    assertThat(notices).isEmpty();
   }
 
   @Test
