@@ -555,7 +555,7 @@
                 <configuration>
                   <outputDirectory>${project.build.directory}/pekko-classes</outputDirectory>
                   <resources>
-                    <resource><directory>${project.build.testOutputDirectory}</directory><includes><include>hearsay/engines/pekko/**</include></includes></resource>
+                    <resource><directory>${project.build.testOutputDirectory}</directory><includes><include>hearsay/engines/pekko/**</include><include>hearsay/cluster/process/ReportFeed*.class</include></includes></resource>
                     <resource><directory>src/engines/pekko/resources</directory></resource>
                     <resource><directory>${project.build.outputDirectory}</directory></resource>
                   </resources>

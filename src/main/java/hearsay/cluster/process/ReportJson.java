@@ -3,15 +3,13 @@ package hearsay.cluster.process;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.net.http.Json;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.TreeMap;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
-/// JSON codec for [NodeReport]. Invalid input throws [IllegalArgumentException].
+/// Reads a [NodeReport] from JSON. Invalid input throws [IllegalArgumentException].
 ///
 /// | event | fields |
 /// |---|---|
@@ -21,46 +19,8 @@ import tools.jackson.databind.node.ObjectNode;
 /// | `peer` | `peer`, `state` |
 ///
 /// Entries map each replica ID to its increments and decrements: `{"127.0.0.1:7001#1f": [3, 0]}`.
-public final class ReportJson {
+final class ReportJson {
   private ReportJson() {}
-
-  public static ObjectNode write(NodeReport report) {
-    return switch (report) {
-      case NodeReport.Sent(var message, var to, var kind, var bytes, var entries) ->
-          message("sent", message, to, kind, bytes, entries);
-      case NodeReport.Received(var message, var from, var kind, var bytes, var entries) ->
-          message("received", message, from, kind, bytes, entries);
-      case NodeReport.Applied(var increments, var decrements, var state) ->
-          event("counted")
-              .put("increments", increments)
-              .put("decrements", decrements)
-              .set("entries", write(state));
-      case NodeReport.Visible(var state) -> event("shown").set("entries", write(state));
-      case NodeReport.PeerChanged(var peer, var state) ->
-          event("peer").put("peer", peer.toString()).put("state", state.name());
-    };
-  }
-
-  private static ObjectNode event(String name) {
-    return Json.object().put("event", name);
-  }
-
-  private static ObjectNode message(
-      String event, long message, PeerAddress peer, MessageKind kind, int bytes, PnCounter state) {
-    return event(event)
-        .put("message", message)
-        .put("peer", peer.toString())
-        .put("kind", kind.name())
-        .put("bytes", bytes)
-        .set("entries", write(state));
-  }
-
-  public static ObjectNode write(PnCounter state) {
-    var entries = Json.object();
-    state.forEach((actor, tally) ->
-        entries.putArray(actor.toString()).add(tally.increments()).add(tally.decrements()));
-    return entries;
-  }
 
   static NodeReport read(JsonNode line) {
     return switch (line.path("event").asString("")) {

@@ -69,7 +69,7 @@ final class TinyEngineNode {
             .put("api", service.url().toString())
             .put("address", address.toString())
             .put("actor", actor.toString())
-            .set("entries", ReportJson.write(state));
+            .set("entries", ReportFeed.entries(state));
     System.out.write(Json.bytes(ready));
     System.out.println();
     while (System.in.read() >= 0) {}
@@ -101,7 +101,7 @@ final class TinyEngineNode {
     synchronized (this) {
       feed.add(
           new NodeReport.Sent(++messages, PeerAddress.parse(to), MessageKind.STATE, 100, state));
-      said.put("message", messages).set("entries", ReportJson.write(state));
+      said.put("message", messages).set("entries", ReportFeed.entries(state));
     }
     peers.forEach(said.putArray("peers")::add);
     try {

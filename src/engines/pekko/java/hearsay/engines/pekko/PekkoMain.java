@@ -2,7 +2,7 @@ package hearsay.engines.pekko;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import hearsay.cluster.process.ReportJson;
+import hearsay.cluster.process.ReportFeed;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.net.http.HttpService;
 import hearsay.engine.net.http.HttpSettings;
@@ -69,7 +69,7 @@ final class PekkoMain {
               .put("api", api.url().toString())
               .put("address", node.address().toString())
               .put("actor", node.actor())
-              .set("entries", ReportJson.write(node.state()));
+              .set("entries", ReportFeed.entries(node.state()));
       answers.write(Json.bytes(ready));
       answers.println();
       answers.flush();
@@ -142,7 +142,7 @@ final class PekkoMain {
         .put("version", state.version())
         .put("rule", "pn")
         .put("events", node.feed().last())
-        .set("entries", ReportJson.write(state));
+        .set("entries", ReportFeed.entries(state));
   }
 
   private Response join(Request request) throws InterruptedException {
