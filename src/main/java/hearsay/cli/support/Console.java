@@ -2,9 +2,9 @@ package hearsay.cli.support;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import hearsay.base.concurrent.ExitAction;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.engine.server.NonBlockingOutput;
-import hearsay.engine.server.ShutdownHooks;
 import java.io.FilterOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
@@ -71,7 +71,7 @@ public final class Console {
         new FilterOutputStream(original) {
           @Override
           public void write(byte[] bytes, int from, int count) {
-            if (!isThatThread.getAsBoolean() || !ShutdownHooks.isShuttingDown()) {
+            if (!isThatThread.getAsBoolean() || !ExitAction.isShuttingDown()) {
               original.write(bytes, from, count);
             }
           }

@@ -1,6 +1,6 @@
 package hearsay.cli.support;
 
-import hearsay.engine.server.ShutdownHooks;
+import hearsay.base.concurrent.ExitAction;
 import java.util.function.IntSupplier;
 import org.slf4j.LoggerFactory;
 
@@ -15,20 +15,22 @@ public final class StopSignal {
   /// A hook can change the exit code only by halting the JVM, which cuts off the other hooks, such
   /// as those that delete temporary files. So a signal exits with 0, and only a failure halts.
   public static Runnable exitWith(IntSupplier end) {
-    var removeHook = ShutdownHooks.add(() -> haltUnlessClean(end));
+    var hook = new ExitAction(() -> haltUnlessClean(end));
     var restoreSignals = Signals.exitWithZero();
     return () -> {
       restoreSignals.run();
-      removeHook.run();
+      hook.cancel();
     };
   }
 
   /// On shutdown, runs a final action and keeps the signal's exit code, such as 130 for Ctrl-C.
   public static Runnable onInterrupt(Runnable action) {
-    return ShutdownHooks.add(() -> {
-      action.run();
-      Console.finish();
-    });
+    var hook =
+        new ExitAction(() -> {
+          action.run();
+          Console.finish();
+        });
+    return hook::cancel;
   }
 
   private static void haltUnlessClean(IntSupplier end) {

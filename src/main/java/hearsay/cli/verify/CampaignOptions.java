@@ -2,6 +2,7 @@ package hearsay.cli.verify;
 
 import static java.util.Objects.requireNonNullElse;
 
+import hearsay.base.concurrent.ExitAction;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.file.TemporaryFolders;
 import hearsay.cli.option.CommandFiles;
@@ -17,7 +18,6 @@ import hearsay.cli.window.LabLauncher;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.http.Json;
 import hearsay.engine.node.InjectedBug;
-import hearsay.engine.server.ShutdownHooks;
 import hearsay.journal.Bookmark;
 import hearsay.journal.Journal;
 import hearsay.journal.file.Recording;
@@ -352,7 +352,7 @@ final class CampaignOptions implements CommandFiles.User {
   /// Returns a temporary path that is deleted on exit, including after Ctrl-C.
   private static Path temporaryFile(String name) throws IOException {
     var folder = TemporaryFolders.create("simulation");
-    var _ = ShutdownHooks.add(() -> TemporaryFolders.delete(folder));
+    var _ = new ExitAction(() -> TemporaryFolders.delete(folder));
     return folder.resolve(name);
   }
 }
