@@ -2,9 +2,6 @@ package hearsay.cli;
 
 import hearsay.base.file.TemporaryFolders;
 import hearsay.cli.support.Display;
-import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
-import hearsay.engine.node.NodeSettings;
 import hearsay.engine.server.StandaloneNode;
 import hearsay.engine.server.StandaloneSettings;
 import hearsay.ui.model.settings.LabSettings;
@@ -18,8 +15,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,28 +76,8 @@ final class TrainCommand implements Callable<Integer> {
   }
 
   private static void runNode(Path log) throws IOException {
-    var settings =
-        new StandaloneSettings(
-            "n1",
-            HOST,
-            0,
-            HOST,
-            0,
-            "",
-            Rule.PN,
-            NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS,
-            NodeSettings.DEFAULT_FANOUT,
-            NodeSettings.DEFAULT_MAX_SYNC_PEERS,
-            null,
-            List.of(),
-            null,
-            null,
-            new InetSocketAddress(InetAddress.ofLiteral(HOST), 0),
-            Set.of(),
-            null,
-            log,
-            false,
-            InjectedBug.NONE);
+    var http = new InetSocketAddress(InetAddress.ofLiteral(HOST), 0);
+    var settings = StandaloneSettings.of("n1", HOST, null, null, http, log);
     try (var node = StandaloneNode.start(settings, line -> {})) {
       increment(node.url().orElseThrow());
     }

@@ -6,8 +6,6 @@ import hearsay.cli.support.Display;
 import hearsay.cli.support.LogConfiguration;
 import hearsay.cli.support.StopSignal;
 import hearsay.cluster.settings.ListenConfig;
-import hearsay.engine.crdt.Rule;
-import hearsay.engine.node.InjectedBug;
 import hearsay.engine.runtime.Outcome;
 import hearsay.engine.server.StandaloneNode;
 import hearsay.engine.server.StandaloneSettings;
@@ -22,7 +20,6 @@ import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -38,7 +35,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "join")
 public final class JoinCommand implements Callable<Integer> {
   private static final Pattern UPDATE = Pattern.compile("([+-])(\\d{0,6})");
-  private static final long SYNC_NANOS = 200_000_000L;
 
   @Spec private CommandSpec spec;
 
@@ -83,7 +79,10 @@ public final class JoinCommand implements Callable<Integer> {
 
   private static int inTerminal(ClassroomClient seat, PrintWriter out) throws IOException {
     LogConfiguration.silence("hearsay.engine.server"); // rejections concern only the teacher
-    var node = StandaloneNode.start(settings(seat), line -> {}); // status is printed on request
+    var host = seat.host().getHostAddress();
+    var settings =
+        StandaloneSettings.of(seat.name(), host, seat.identity(), seat.discovery(), null, null);
+    var node = StandaloneNode.start(settings, line -> {}); // status is printed on request
     StopSignal.exitWith(() -> {
       node.close();
       seat.close();
@@ -114,30 +113,5 @@ public final class JoinCommand implements Callable<Integer> {
       case Outcome.Refused(_, var reason) -> StoredText.translate(reason);
       case Outcome.Unknown(var reason) -> StoredText.translate(reason);
     };
-  }
-
-  private static StandaloneSettings settings(ClassroomClient seat) {
-    var host = seat.host().getHostAddress();
-    return new StandaloneSettings(
-        seat.name(),
-        host,
-        0,
-        host,
-        0,
-        "",
-        Rule.PN,
-        SYNC_NANOS,
-        3,
-        2,
-        seat.identity(),
-        List.of(),
-        seat.discovery(),
-        null,
-        null,
-        Set.of(),
-        null,
-        null,
-        false,
-        InjectedBug.NONE);
   }
 }

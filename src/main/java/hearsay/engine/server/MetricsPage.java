@@ -16,7 +16,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
 /// Renderer for a node's `GET /metrics` response. `log` is null if the node has no write-ahead log.
@@ -72,12 +71,7 @@ record MetricsPage(
             "hearsay_state_full",
             "1 if the node rejected an entry at the replica ID limit and may never converge.",
             metrics.isStateFull ? 1 : 0)
-        .gauges(
-            "hearsay_peers",
-            "Number of peers, by status.",
-            "state",
-            byState(peers),
-            count -> count);
+        .gauges("hearsay_peers", "Number of peers, by status.", "state", byState(peers));
   }
 
   private void addGossip(PrometheusText text, List<PeerStatus> peers) {
@@ -92,13 +86,12 @@ record MetricsPage(
             "hearsay_peer_lag_seconds",
             "Upper bound on the replication lag behind each peer, for up to 50 peers.",
             "peer",
-            lags(peers),
-            nanos -> nanos / NANOS_PER_SECOND)
-        .counter("hearsay_rounds_total", "Anti-entropy rounds started.", metrics.rounds.sum())
+            lags(peers))
+        .counter("hearsay_rounds_total", "Anti-entropy rounds started.", metrics.rounds)
         .counter(
             "hearsay_repairs_total",
             "Messages that brought missing updates through anti-entropy.",
-            metrics.repairs.sum());
+            metrics.repairs);
   }
 
   private long lagNanos(PeerStatus peer) {
@@ -107,15 +100,15 @@ record MetricsPage(
 
   /// Returns the lag of up to `MAX_PEERS_NAMED` peers. Peers that have sent a message are
   /// preferred, because the addresses of the other peers may be fake.
-  private Map<PeerAddress, Long> lags(List<PeerStatus> peers) {
-    var lags = new TreeMap<PeerAddress, Long>();
+  private Map<PeerAddress, Double> lags(List<PeerStatus> peers) {
+    var lags = new TreeMap<PeerAddress, Double>();
     peers.stream()
         .sorted(
             Comparator.<PeerStatus, Boolean>comparing(
                     peer -> peer.lastHeardNanos() == Long.MIN_VALUE)
                 .thenComparing(PeerStatus::provenance))
         .limit(MAX_PEERS_NAMED)
-        .forEach(peer -> lags.put(peer.address(), lagNanos(peer)));
+        .forEach(peer -> lags.put(peer.address(), lagNanos(peer) / NANOS_PER_SECOND));
     return lags;
   }
 
@@ -131,19 +124,19 @@ record MetricsPage(
     text.counter(
             "hearsay_increments_total",
             "Local increments applied and acknowledged.",
-            metrics.increments.sum())
+            metrics.increments)
         .counter(
             "hearsay_decrements_total",
             "Local decrements applied and acknowledged.",
-            metrics.decrements.sum())
+            metrics.decrements)
         .counter(
             "hearsay_refusals_total",
             "Batches of local updates that were rejected.",
-            metrics.refusals.sum())
+            metrics.refusals)
         .counter(
             "hearsay_doubts_total",
             "Batches of local updates whose outcome on disk is unknown.",
-            metrics.unknownOutcomes.sum());
+            metrics.unknownOutcomes);
   }
 
   private void addQuorums(PrometheusText text) {
@@ -154,59 +147,45 @@ record MetricsPage(
             "hearsay_quorum_writes_total",
             "Completed quorum writes, by outcome.",
             "outcome",
-            metrics.quorumWrites,
-            LongAdder::sum)
+            metrics.quorumWrites)
         .counters(
             "hearsay_quorum_reads_total",
             "Completed quorum reads, by outcome.",
             "outcome",
-            metrics.quorumReads,
-            LongAdder::sum);
+            metrics.quorumReads);
   }
 
   private void addFrames(PrometheusText text) {
-    text.counters(
-            "hearsay_frames_sent_total", "Messages sent.", "kind", metrics.sent, LongAdder::sum)
-        .counters(
-            "hearsay_frames_received_total",
-            "Messages received.",
-            "kind",
-            metrics.received,
-            LongAdder::sum)
+    text.counters("hearsay_frames_sent_total", "Messages sent.", "kind", metrics.sent)
+        .counters("hearsay_frames_received_total", "Messages received.", "kind", metrics.received)
         .counters(
             "hearsay_frames_handled_total",
             "Messages handled, by outcome.",
             "reception",
-            metrics.handled,
-            LongAdder::sum)
+            metrics.handled)
         .counters(
             "hearsay_frames_lost_total",
             "Messages known to be lost before arrival.",
             "reason",
-            metrics.lost,
-            LongAdder::sum)
+            metrics.lost)
         .gauge(
             "hearsay_waiting_bytes",
             "Approximate memory used by queued outgoing messages; at most 16 MiB plus one message"
                 + " per open connection.",
             node.waitingBytes())
-        .counter("hearsay_sent_bytes_total", "Message bytes sent.", metrics.bytesSent.sum())
-        .counter(
-            "hearsay_received_bytes_total", "Message bytes received.", metrics.bytesReceived.sum())
+        .counter("hearsay_sent_bytes_total", "Message bytes sent.", metrics.bytesSent)
+        .counter("hearsay_received_bytes_total", "Message bytes received.", metrics.bytesReceived)
         .counters(
             "hearsay_frames_rejected_total",
             "Connections closed for a protocol violation, by validation rule.",
             "rule",
-            metrics.rejections,
-            LongAdder::sum)
-        .counter(
-            "hearsay_failed_dials_total", "Failed connection attempts.", metrics.failedDials.sum())
+            metrics.rejections)
+        .counter("hearsay_failed_dials_total", "Failed connection attempts.", metrics.failedDials)
         .counters(
             "hearsay_tls_refusals_total",
             "Peer connections rejected because of TLS errors, by reason.",
             "reason",
-            metrics.refused,
-            LongAdder::sum);
+            metrics.refused);
   }
 
   private void addHttp(PrometheusText text, HttpService http) {
@@ -240,11 +219,11 @@ record MetricsPage(
         .counter(
             "hearsay_log_refused_commits_total",
             "Commits rejected because the disk was full or read-only.",
-            log.notWritten.sum())
+            log.notWritten)
         .counter(
             "hearsay_log_unknown_commits_total",
             "Commits that failed with an unknown outcome.",
-            log.unknown.sum());
+            log.unknown);
   }
 
   private static Map<PeerState, Integer> byState(List<PeerStatus> peers) {

@@ -3,7 +3,6 @@ package hearsay.engine.server;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.function.Function;
 
 /// Builder for the Prometheus text format, version 0.0.4. Not thread-safe.
 final class PrometheusText {
@@ -28,9 +27,8 @@ final class PrometheusText {
     return line(name + "_count", upTo.getLast().toString());
   }
 
-  <K, N> PrometheusText counters(
-      String name, String help, String label, Map<K, N> values, Function<N, Number> value) {
-    return head(name, "counter", help).lines(name, label, values, value);
+  PrometheusText counters(String name, String help, String label, Map<?, ? extends Number> values) {
+    return head(name, "counter", help).lines(name, label, values);
   }
 
   PrometheusText gauge(String name, String help, Number value) {
@@ -41,9 +39,8 @@ final class PrometheusText {
     return gauge(name, help, nanos / NANOS_PER_SECOND);
   }
 
-  <K, N> PrometheusText gauges(
-      String name, String help, String label, Map<K, N> values, Function<N, Number> value) {
-    return head(name, "gauge", help).lines(name, label, values, value);
+  PrometheusText gauges(String name, String help, String label, Map<?, ? extends Number> values) {
+    return head(name, "gauge", help).lines(name, label, values);
   }
 
   /// Adds an info metric, which is a gauge that always equals 1 and carries its data in labels.
@@ -58,12 +55,10 @@ final class PrometheusText {
     return text.toString();
   }
 
-  private <K, N> PrometheusText lines(
-      String name, String label, Map<K, N> values, Function<N, Number> value) {
+  private PrometheusText lines(String name, String label, Map<?, ? extends Number> values) {
     for (var entry : values.entrySet()) {
       var kind = entry.getKey().toString().toLowerCase(Locale.ROOT);
-      var number = value.apply(entry.getValue()).toString();
-      line("%s{%s=\"%s\"}".formatted(name, label, kind), number);
+      line("%s{%s=\"%s\"}".formatted(name, label, kind), entry.getValue().toString());
     }
     return this;
   }

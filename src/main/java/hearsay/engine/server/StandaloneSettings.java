@@ -8,6 +8,7 @@ import hearsay.engine.net.discovery.DnsName;
 import hearsay.engine.net.http.BearerToken;
 import hearsay.engine.net.tls.Identity;
 import hearsay.engine.node.InjectedBug;
+import hearsay.engine.node.NodeSettings;
 import hearsay.engine.protocol.PeerAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -57,6 +58,37 @@ public record StandaloneSettings(
     require(!isRepairing || dataDirectory != null, "repair requires a data directory");
     peers = List.copyOf(peers);
     httpAlsoKnownAs = Set.copyOf(httpAlsoKnownAs);
+  }
+
+  /// Returns the settings of a PN-counter node with default gossip, on a free port of `host`.
+  public static StandaloneSettings of(
+      String name,
+      String host,
+      @Nullable Identity identity,
+      @Nullable URI discovery,
+      @Nullable InetSocketAddress http,
+      @Nullable Path dataDirectory) {
+    return new StandaloneSettings(
+        name,
+        host,
+        0,
+        host,
+        0,
+        "",
+        Rule.PN,
+        NodeSettings.DEFAULT_SYNC_INTERVAL_NANOS,
+        NodeSettings.DEFAULT_FANOUT,
+        NodeSettings.DEFAULT_MAX_SYNC_PEERS,
+        identity,
+        List.of(),
+        discovery,
+        null,
+        http,
+        Set.of(),
+        null,
+        dataDirectory,
+        false,
+        InjectedBug.NONE);
   }
 
   /// Returns whether the node accepts plaintext connections from other machines.

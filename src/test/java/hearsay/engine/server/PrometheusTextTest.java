@@ -36,7 +36,7 @@ class PrometheusTextTest {
   void aLabelHasALineForEachOfItsValues() {
     var counts = new EnumMap<>(Map.of(PeerState.ACTIVE, 2, PeerState.GONE, 1));
 
-    text.gauges("peers", "Peers.", "state", counts, count -> count);
+    text.gauges("peers", "Peers.", "state", counts);
 
     assertThat(text.toString().lines())
         .contains("peers{state=\"active\"} 2", "peers{state=\"gone\"} 1");
