@@ -54,28 +54,26 @@ public final class VoteServer implements AutoCloseable {
     }
   }
 
+  private final String page = page();
+  private final ExecutorService requests =
+      Executors.newThreadPerTaskExecutor(
+          Thread.ofVirtual().name("hearsay-vote-request-", 0).factory());
   private final HttpService http;
-  private final ExecutorService requests;
-  private final Rounds rounds;
+  private volatile Round current;
 
-  private VoteServer(HttpService http, ExecutorService requests, Rounds rounds) {
-    this.http = http;
-    this.requests = requests;
-    this.rounds = rounds;
-  }
-
-  /// Starts the vote server, bound only to the address `at`, and opens the first voting round.
-  public static VoteServer start(InetAddress at, Ballot ballot) throws IOException {
-    var rounds = new Rounds(Round.of(ballot), page());
-    var requests =
-        Executors.newThreadPerTaskExecutor(
-            Thread.ofVirtual().name("hearsay-vote-request-", 0).factory());
+  private VoteServer(InetAddress at, Ballot ballot) throws IOException {
+    current = Round.of(ballot);
     try {
-      return new VoteServer(listen(at, rounds.routes(), requests), requests, rounds);
+      http = listen(at, routes(), requests);
     } catch (IOException e) {
       requests.shutdownNow();
       throw e;
     }
+  }
+
+  /// Starts the vote server, bound only to the address `at`, and opens the first voting round.
+  public static VoteServer start(InetAddress at, Ballot ballot) throws IOException {
+    return new VoteServer(at, ballot);
   }
 
   private static HttpService listen(InetAddress at, List<Route> routes, ExecutorService requests)
@@ -101,21 +99,21 @@ public final class VoteServer implements AutoCloseable {
 
   public void open(Ballot ballot) {
     closeRound();
-    rounds.current = Round.of(ballot);
+    current = Round.of(ballot);
   }
 
   public void closeRound() {
-    rounds.current.box().close();
+    current.box().close();
   }
 
   /// Returns the number of votes for each option in the latest round.
   public List<Integer> votes() {
-    return rounds.current.box().votes();
+    return current.box().votes();
   }
 
   /// Returns the number of votes in the latest round that the per-address limit rejected.
   public int refused() {
-    return rounds.current.box().refused();
+    return current.box().refused();
   }
 
   /// Stops the server and frees its port, which may take a second. Closing twice is harmless.
@@ -126,71 +124,60 @@ public final class VoteServer implements AutoCloseable {
     requests.shutdownNow();
   }
 
-  private static final class Rounds {
-    private final RateLimiter rate = new RateLimiter(MAX_REQUESTS_PER_SECOND);
-    private final String page;
-    private volatile Round current;
+  private List<Route> routes() {
+    var rate = new RateLimiter(MAX_REQUESTS_PER_SECOND);
+    return List.of(
+        Route.get(
+            "/",
+            rate.limit(request ->
+                Response.text("text/html; charset=utf-8", pageWith(current))
+                    .withHeader("Content-Security-Policy", POLICY)
+                    .withHeader("Referrer-Policy", "no-referrer"))),
+        Route.get("/round", rate.limit(request -> Response.ok(describe(current)))),
+        Route.post("/vote", rate.limit(this::vote)));
+  }
 
-    Rounds(Round first, String page) {
-      current = first;
-      this.page = page;
-    }
+  /// Embeds the round, so that the page shows the question without a second request. Escaping `<`
+  /// keeps a lesson's text from ending the script element.
+  private String pageWith(Round round) {
+    return page.replace("{/* round */}", describe(round).toString().replace("<", "\\u003c"));
+  }
 
-    List<Route> routes() {
-      return List.of(
-          Route.get(
-              "/",
-              rate.limit(request ->
-                  Response.text("text/html; charset=utf-8", pageWith(current))
-                      .withHeader("Content-Security-Policy", POLICY)
-                      .withHeader("Referrer-Policy", "no-referrer"))),
-          Route.get("/round", rate.limit(request -> Response.ok(describe(current)))),
-          Route.post("/vote", rate.limit(this::vote)));
-    }
+  private static JsonNode describe(Round round) {
+    var ballot = round.ballot();
+    var answer =
+        Json.object()
+            .put("round", round.id())
+            .put("isOpen", round.box().isOpen())
+            .put("language", ballot.language())
+            .put("question", ballot.question());
+    var options = answer.putArray("options");
+    ballot.options().forEach(options::add);
+    var words = answer.putObject("words");
+    var bundle = ResourceBundle.getBundle("hearsay.teach.vote.page", Locale.of(ballot.language()));
+    bundle.keySet().forEach(key -> words.put(key, bundle.getString(key)));
+    return answer;
+  }
 
-    /// Embeds the round, so that the page shows the question without a second request. Escaping `<`
-    /// keeps a lesson's text from ending the script element.
-    private String pageWith(Round round) {
-      return page.replace("{/* round */}", describe(round).toString().replace("<", "\\u003c"));
+  private Response vote(Request request) {
+    var round = current;
+    if (!request.text("round").equals(round.id())) {
+      throw HttpStatusException.of(409, "this vote is closed");
     }
-
-    private static JsonNode describe(Round round) {
-      var ballot = round.ballot();
-      var answer =
-          Json.object()
-              .put("round", round.id())
-              .put("isOpen", round.box().isOpen())
-              .put("language", ballot.language())
-              .put("question", ballot.question());
-      var options = answer.putArray("options");
-      ballot.options().forEach(options::add);
-      var words = answer.putObject("words");
-      var bundle =
-          ResourceBundle.getBundle("hearsay.teach.vote.page", Locale.of(ballot.language()));
-      bundle.keySet().forEach(key -> words.put(key, bundle.getString(key)));
-      return answer;
+    var phone = request.text("phone");
+    if (!PHONE.matcher(phone).matches()) {
+      throw HttpStatusException.badField("phone", "'phone' must be 32 hexadecimal digits");
     }
-
-    private Response vote(Request request) {
-      var round = current;
-      if (!request.text("round").equals(round.id())) {
-        throw HttpStatusException.of(409, "this vote is closed");
-      }
-      var phone = request.text("phone");
-      if (!PHONE.matcher(phone).matches()) {
-        throw HttpStatusException.badField("phone", "'phone' must be 32 hexadecimal digits");
-      }
-      var option = request.json().path("option").asInt(-1);
-      if (option < 0 || option >= round.ballot().options().size()) {
-        throw HttpStatusException.badField("option", "there is no such option");
-      }
-      return switch (round.box().cast(phone, request.remoteAddress(), option)) {
-        case COUNTED -> Response.empty(204);
-        case CLOSED -> throw HttpStatusException.of(409, "this vote is closed");
-        case FULL ->
-            throw HttpStatusException.of(503, "the maximum number of voters has been reached");
-        case ADDRESS_LIMIT -> throw HttpStatusException.of(403, "too many votes from this address");
-      };
+    var option = request.json().path("option").asInt(-1);
+    if (option < 0 || option >= round.ballot().options().size()) {
+      throw HttpStatusException.badField("option", "there is no such option");
     }
+    return switch (round.box().cast(phone, request.remoteAddress(), option)) {
+      case COUNTED -> Response.empty(204);
+      case CLOSED -> throw HttpStatusException.of(409, "this vote is closed");
+      case FULL ->
+          throw HttpStatusException.of(503, "the maximum number of voters has been reached");
+      case ADDRESS_LIMIT -> throw HttpStatusException.of(403, "too many votes from this address");
+    };
   }
 }

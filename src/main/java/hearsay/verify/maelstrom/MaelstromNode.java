@@ -147,7 +147,7 @@ public final class MaelstromNode implements AutoCloseable {
     } catch (WalException e) {
       throw new RefusedRequestException(ErrorCode.ABORT, String.valueOf(e.getMessage()));
     }
-    peers = Neighbours.of(own, others);
+    peers = neighbours(own, others);
   }
 
   private static PeerAddress address(JsonNode id) {
@@ -218,29 +218,26 @@ public final class MaelstromNode implements AutoCloseable {
   /// graph holds up to 2*k*² + 2*k* + 1 nodes at diameter *k*, the optimum for circulant graphs of
   /// degree four (Boesch and Wang: Reliable Circulant Networks with Minimum Transmission Delay,
   /// 1985).
-  private static final class Neighbours {
-    private Neighbours() {}
-
-    /// Returns a node's peers. Every node must pass `all` in the same order.
-    static List<PeerAddress> of(PeerAddress own, List<PeerAddress> all) {
-      int size = all.size();
-      if (size <= NodeSettings.FEW_PEERS + 1) {
-        return all.stream().filter(node -> !node.equals(own)).toList();
-      }
-      int hops = hops(size);
-      int at = all.indexOf(own);
-      return Stream.of(-hops - 1, -hops, hops, hops + 1)
-          .map(offset -> all.get(Math.floorMod(at + offset, size)))
-          .toList();
+  ///
+  /// @param all must be in the same order on every node
+  private static List<PeerAddress> neighbours(PeerAddress own, List<PeerAddress> all) {
+    int size = all.size();
+    if (size <= NodeSettings.FEW_PEERS + 1) {
+      return all.stream().filter(node -> !node.equals(own)).toList();
     }
+    int hops = hops(size);
+    int at = all.indexOf(own);
+    return Stream.of(-hops - 1, -hops, hops, hops + 1)
+        .map(offset -> all.get(Math.floorMod(at + offset, size)))
+        .toList();
+  }
 
-    /// Returns the smallest diameter *k* for which the peer graph can hold `size` nodes.
-    private static int hops(int size) {
-      int hops = 1;
-      while (2 * hops * (hops + 1) + 1 < size) {
-        hops++;
-      }
-      return hops;
+  /// Returns the smallest diameter *k* for which the peer graph can hold `size` nodes.
+  private static int hops(int size) {
+    int hops = 1;
+    while (2 * hops * (hops + 1) + 1 < size) {
+      hops++;
     }
+    return hops;
   }
 }

@@ -4,6 +4,7 @@ import static hearsay.verify.rule.check.PythonRules.PN_COUNTER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.file.Resources;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.base.text.Approvals;
 import hearsay.cli.RootCommand;
@@ -12,7 +13,7 @@ import hearsay.journal.Bookmark;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.file.RecordingFile;
 import hearsay.verify.rule.check.PythonRules;
-import hearsay.verify.rule.program.RuleExamples;
+import hearsay.verify.rule.program.RuleProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -97,7 +98,9 @@ class RuleFileCommandTest {
 
     assertThat(rule("new", file)).isZero();
 
-    assertThat(file).content(UTF_8).isEqualTo(RuleExamples.java());
+    assertThat(file)
+        .content(UTF_8)
+        .isEqualTo(Resources.text(RuleProgram.class, "Counter.java.txt"));
     assertThat(out.toString()).contains("--command java");
     assertThat(rule("play", file, "n1+10 n2-1 n1>n2 n1>n2", "--json")).isZero();
     assertThat(output()).contains("{\"n1\":10,\"n2\":9}");

@@ -5,12 +5,10 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.teach.lesson.expression.Expression;
-import hearsay.teach.lesson.expression.Snapshots;
+import hearsay.journal.verdict.Settling;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /// The part of a recording that becomes one lesson page. If the part starts with a bookmark, the
 /// page is named after that bookmark.
@@ -112,6 +110,6 @@ record RecordedPage(
   }
 
   private static boolean isSettled(ClusterSnapshot cluster) {
-    return !cluster.isPaused() && Expression.SETTLED.holds(new Snapshots(cluster, Map.of()));
+    return !cluster.isPaused() && Settling.isSettled(cluster);
   }
 }

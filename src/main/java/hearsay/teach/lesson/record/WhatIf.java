@@ -6,12 +6,12 @@ import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Settling;
 import hearsay.teach.lesson.AlternativeSetup;
 import hearsay.teach.lesson.Lesson;
 import hearsay.teach.lesson.LocalizedText;
 import hearsay.teach.lesson.Page;
 import hearsay.teach.lesson.expression.Expression;
-import hearsay.teach.lesson.expression.Snapshots;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +60,7 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
     var commands = new ArrayList<Command>();
     for (var act : actions) {
       if (!(act.command() instanceof Step.OnTime)) {
-        if (isSettled(real.snapshotAt(act.begin()))) {
+        if (Settling.isSettled(real.snapshotAt(act.begin()))) {
           commands.add(new Command.Wait());
         }
         commands.add(act.command());
@@ -70,11 +70,7 @@ public record WhatIf(Lesson lesson, int page, Journal real, long revealedAt) {
   }
 
   private static Expression settledAs(ClusterSnapshot snapshot) {
-    return isSettled(snapshot) ? Expression.SETTLED : Expression.ALWAYS;
-  }
-
-  private static boolean isSettled(ClusterSnapshot snapshot) {
-    return Expression.SETTLED.holds(new Snapshots(snapshot, Map.of()));
+    return Settling.isSettled(snapshot) ? Expression.SETTLED : Expression.ALWAYS;
   }
 
   private static Page step(List<Command> commands, Expression until) {

@@ -1,7 +1,7 @@
 package hearsay.verify.rule.check;
 
 import hearsay.base.file.Resources;
-import hearsay.verify.rule.program.RuleExamples;
+import hearsay.verify.rule.program.RuleProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,7 @@ public enum RuleTemplate {
           case CART -> Resources.text(RuleTemplate.class, "cart.py");
           case PLAIN_JAVA_COUNTER -> Resources.text(RuleTemplate.class, "counter.java.txt");
           case PLAIN_JAVA_CART -> Resources.text(RuleTemplate.class, "cart.java.txt");
-          case JAVA_COUNTER -> RuleExamples.java();
+          case JAVA_COUNTER -> Resources.text(RuleProgram.class, "Counter.java.txt");
         };
     Files.writeString(file, source, StandardOpenOption.CREATE_NEW);
   }

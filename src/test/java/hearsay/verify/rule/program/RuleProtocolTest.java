@@ -5,6 +5,7 @@ import static hearsay.verify.rule.program.Programs.faultOf;
 import static hearsay.verify.rule.program.Programs.increment;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.file.Resources;
 import hearsay.base.platform.OperatingSystem;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Operation;
@@ -48,7 +49,7 @@ class RuleProtocolTest {
   void javaExampleIsAPnCounterThatReportsItsErrors() throws IOException {
     var trap = "if (op.amount() == 13) throw new IllegalStateException(\"a \\\"b\\\"\"); ";
     var marker = "var totals =";
-    var code = RuleExamples.java().replace(marker, trap + marker);
+    var code = Resources.text(RuleProgram.class, "Counter.java.txt").replace(marker, trap + marker);
     var file = Files.writeString(folder.resolve("Mine.java"), code);
     var java = Path.of(System.getProperty("java.home"), "bin", "java");
     var source = RuleSource.ofCommand("'" + java + "'", file);
