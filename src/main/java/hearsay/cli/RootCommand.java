@@ -5,6 +5,7 @@ import hearsay.cli.option.CommandFiles;
 import hearsay.cli.option.EnumConverters;
 import hearsay.cli.option.NumberConverters;
 import hearsay.cli.option.PathConverter;
+import hearsay.cli.option.ValueConverters;
 import hearsay.cli.rule.RuleCommand;
 import hearsay.cli.server.DiscoveryCommand;
 import hearsay.cli.server.NodeCommand;
@@ -129,6 +130,7 @@ public final class RootCommand implements Callable<Integer> {
     var root = new CommandLine(rootCommand);
     commands.forEach(root::addSubcommand);
     EnumConverters.register(root);
+    ValueConverters.register(root);
     root.registerConverter(Path.class, new PathConverter());
     return NumberConverters.register(root).setHelpFactory(RootCommand::help);
   }

@@ -1,5 +1,7 @@
 package hearsay.cli.option;
 
+import static hearsay.cli.option.ValueConverters.refusal;
+
 import hearsay.cli.support.CommandTexts;
 import hearsay.engine.protocol.PeerAddress;
 import java.io.IOException;
@@ -7,18 +9,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /// Converter for `--host`, the address that other machines use to reach this machine.
 public final class HostConverter implements ITypeConverter<InetAddress> {
   @Override
   public InetAddress convert(String text) {
     if (!PeerAddress.isHost(text)) {
-      throw new TypeConversionException(CommandTexts.get("host.none", text));
+      throw refusal("host.none", text);
     }
     var address = resolved(text);
     if (address.isAnyLocalAddress() || address.isMulticastAddress()) {
-      throw new TypeConversionException(CommandTexts.get("host.any", text));
+      throw refusal("host.any", text);
     }
     return address;
   }
@@ -27,7 +28,7 @@ public final class HostConverter implements ITypeConverter<InetAddress> {
     try {
       return InetAddress.getByName(text);
     } catch (UnknownHostException e) {
-      throw new TypeConversionException(CommandTexts.get("host.unknown", text));
+      throw refusal("host.unknown", text);
     }
   }
 

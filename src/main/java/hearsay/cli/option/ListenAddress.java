@@ -5,23 +5,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Set;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /// A `host:port` to listen on, where port 0 selects a free port.
 public record ListenAddress(String host, int port) {
   private static final String ANY_PORT = ":0";
-
-  public static final class Converter implements ITypeConverter<ListenAddress> {
-    @Override
-    public ListenAddress convert(String text) {
-      try {
-        return parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
-    }
-  }
 
   static ListenAddress parse(String text) {
     var isAnyPort = text.endsWith(ANY_PORT);

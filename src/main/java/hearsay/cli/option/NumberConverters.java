@@ -1,9 +1,9 @@
 package hearsay.cli.option;
 
+import static hearsay.cli.option.ValueConverters.refusal;
+
 import hearsay.base.text.Quantities;
-import hearsay.cli.support.CommandTexts;
 import picocli.CommandLine;
-import picocli.CommandLine.TypeConversionException;
 
 /// Converters that let every integer option accept the formats of [Quantities#wholeNumber], and
 /// every other number a decimal comma.
@@ -24,7 +24,7 @@ public final class NumberConverters {
     try {
       return Double.parseDouble(text.replaceFirst("^(\\d),(\\d\\d?)$", "$1.$2"));
     } catch (NumberFormatException _) {
-      throw new TypeConversionException(CommandTexts.get("number.decimal", text));
+      throw refusal("number.decimal", text);
     }
   }
 
@@ -39,15 +39,11 @@ public final class NumberConverters {
   private static int toInt(String text) {
     return Quantities.wholeNumber(text)
         .filter(number -> number == number.intValue())
-        .orElseThrow(() -> refusal(text))
+        .orElseThrow(() -> refusal("number.invalid", text))
         .intValue();
   }
 
   private static long toLong(String text) {
-    return Quantities.wholeNumber(text).orElseThrow(() -> refusal(text));
-  }
-
-  private static TypeConversionException refusal(String text) {
-    return new TypeConversionException(CommandTexts.get("number.invalid", text));
+    return Quantities.wholeNumber(text).orElseThrow(() -> refusal("number.invalid", text));
   }
 }

@@ -1,10 +1,7 @@
 package hearsay.cli.option;
 
 import hearsay.base.text.Quantities;
-import hearsay.cli.support.CommandTexts;
 import java.util.regex.Pattern;
-import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /// An inclusive range, given on the command line in the form `10..1000` or as a single number.
 public record NumberRange(int from, int to) {
@@ -19,23 +16,20 @@ public record NumberRange(int from, int to) {
     return from == to ? Integer.toString(from) : from + ".." + to;
   }
 
-  public static final class Converter implements ITypeConverter<NumberRange> {
-    @Override
-    public NumberRange convert(String text) {
-      var ends = SEPARATOR.split(text, 2);
-      int from = bound(ends[0], text);
-      int to = bound(ends[ends.length - 1], text);
-      if (to < from) {
-        throw new TypeConversionException(CommandTexts.get("range.backwards", text));
-      }
-      return new NumberRange(from, to);
+  static NumberRange parse(String text) {
+    var ends = SEPARATOR.split(text, 2);
+    int from = bound(ends[0], text);
+    int to = bound(ends[ends.length - 1], text);
+    if (to < from) {
+      throw ValueConverters.refusal("range.backwards", text);
     }
+    return new NumberRange(from, to);
+  }
 
-    private static int bound(String end, String range) {
-      return Quantities.wholeNumber(end)
-          .filter(number -> number >= 0 && number <= Integer.MAX_VALUE)
-          .orElseThrow(() -> new TypeConversionException(CommandTexts.get("range.none", range)))
-          .intValue();
-    }
+  private static int bound(String end, String range) {
+    return Quantities.wholeNumber(end)
+        .filter(number -> number >= 0 && number <= Integer.MAX_VALUE)
+        .orElseThrow(() -> ValueConverters.refusal("range.none", range))
+        .intValue();
   }
 }

@@ -1,12 +1,12 @@
 package hearsay.cli.option;
 
+import static hearsay.cli.option.ValueConverters.refusal;
+
 import hearsay.base.platform.OperatingSystem;
-import hearsay.cli.support.CommandTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.TypeConversionException;
 
 /// A path that a command writes to, with the converters for every such argument. They look at the
 /// text as typed, because a [Path] forgets its final slash.
@@ -78,10 +78,6 @@ public record OutputPath(Path path, boolean isFolder) {
       throw refusal("out.taken", path.toString());
     }
     return new OutputPath(path, isWrittenAsFolder || Files.isDirectory(path));
-  }
-
-  private static TypeConversionException refusal(String key, String text) {
-    return new TypeConversionException(CommandTexts.get(key, text));
   }
 
   public boolean isStandardOutput() {

@@ -1,7 +1,6 @@
 package hearsay.cli.rule;
 
 import hearsay.cli.option.CommandFiles;
-import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.OutputPath;
 import hearsay.cli.option.ProgramOptions;
 import hearsay.cli.support.ProgressLine;
@@ -38,7 +37,7 @@ final class CheckCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--like", paramLabel = "MODEL")
   private @Nullable String like;
 
-  @Option(names = "--time-limit", paramLabel = "DURATION", converter = DurationConverter.class)
+  @Option(names = "--time-limit", paramLabel = "DURATION")
   private Duration timeLimit = RuleCheck.TIME_LIMIT;
 
   @Option(names = "--excel", paramLabel = "FILE", converter = OutputPath.ToFile.class)

@@ -1,6 +1,5 @@
 package hearsay.cli.server;
 
-import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.ListenAddress;
 import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.StopSignal;
@@ -27,18 +26,10 @@ import picocli.CommandLine.Spec;
 public final class DiscoveryCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--listen",
-      required = true,
-      paramLabel = "HOST:PORT",
-      converter = ListenAddress.Converter.class)
+  @Option(names = "--listen", required = true, paramLabel = "HOST:PORT")
   private ListenAddress listen;
 
-  @Option(
-      names = "--ttl",
-      paramLabel = "TIME",
-      defaultValue = "5s",
-      converter = DurationConverter.class)
+  @Option(names = "--ttl", paramLabel = "TIME", defaultValue = "5s")
   private Duration ttl;
 
   @Option(names = "--known-as", split = ",", paramLabel = "NAME")

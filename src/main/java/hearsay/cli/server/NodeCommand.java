@@ -2,14 +2,10 @@ package hearsay.cli.server;
 
 import hearsay.base.text.Printable;
 import hearsay.cli.option.CommandFiles;
-import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.EnumConverters;
-import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.ListenAddress;
 import hearsay.cli.option.OutputPath;
-import hearsay.cli.option.PeerAddressConverter;
 import hearsay.cli.option.TlsOptions;
-import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.StopSignal;
 import hearsay.cli.support.Usage;
 import hearsay.engine.crdt.ActorId;
@@ -39,11 +35,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine.TypeConversionException;
 
 /// `hearsay node`: runs a standalone node.
 @Command(name = "node")
@@ -52,37 +46,22 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
 
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--listen",
-      required = true,
-      paramLabel = "HOST:PORT",
-      converter = ListenAddress.Converter.class)
+  @Option(names = "--listen", required = true, paramLabel = "HOST:PORT")
   private ListenAddress listen;
 
-  @Option(
-      names = "--advertise",
-      paramLabel = "HOST:PORT",
-      converter = ListenAddress.Converter.class)
+  @Option(names = "--advertise", paramLabel = "HOST:PORT")
   private @Nullable ListenAddress advertise;
 
-  @Option(
-      names = "--peers",
-      split = ",",
-      paramLabel = "HOST:PORT",
-      converter = PeerAddressConverter.class)
+  @Option(names = "--peers", split = ",", paramLabel = "HOST:PORT")
   private List<PeerAddress> peers = List.of();
 
-  @Option(
-      names = "--replicas",
-      split = ",",
-      paramLabel = "HOST:PORT",
-      converter = PeerAddressConverter.class)
+  @Option(names = "--replicas", split = ",", paramLabel = "HOST:PORT")
   private List<PeerAddress> replicas = List.of();
 
-  @Option(names = "--discovery", paramLabel = "URL", converter = HttpUrlConverter.class)
+  @Option(names = "--discovery", paramLabel = "URL")
   private @Nullable URI discovery;
 
-  @Option(names = "--dns", paramLabel = "NAME[:PORT]", converter = DnsNameConverter.class)
+  @Option(names = "--dns", paramLabel = "NAME[:PORT]")
   private @Nullable DnsName dns;
 
   @Option(names = "--cluster", paramLabel = "NAME")
@@ -91,7 +70,7 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
   @ArgGroup(exclusive = false)
   private @Nullable TlsOptions tls;
 
-  @Option(names = "--http", paramLabel = "HOST:PORT", converter = ListenAddress.Converter.class)
+  @Option(names = "--http", paramLabel = "HOST:PORT")
   private @Nullable ListenAddress http;
 
   @Option(names = "--token-file", paramLabel = "FILE")
@@ -109,11 +88,7 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
   @Option(names = "--bug", paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
 
-  @Option(
-      names = "--sync-interval",
-      paramLabel = "TIME",
-      defaultValue = "200ms",
-      converter = DurationConverter.class)
+  @Option(names = "--sync-interval", paramLabel = "TIME", defaultValue = "200ms")
   private Duration syncInterval;
 
   @Option(names = "--fanout", paramLabel = "N", defaultValue = "3")
@@ -232,20 +207,6 @@ public final class NodeCommand implements Callable<Integer>, CommandFiles.User {
   private void check(boolean holds, String key, Object... parts) {
     if (!holds) {
       throw Usage.error(spec, key, parts);
-    }
-  }
-
-  static final class DnsNameConverter implements ITypeConverter<DnsName> {
-    @Override
-    public DnsName convert(String text) {
-      try {
-        return DnsName.parse(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(
-            text.contains(":")
-                ? String.valueOf(e.getMessage())
-                : CommandTexts.get("service.none", text));
-      }
     }
   }
 }

@@ -1,10 +1,7 @@
 package hearsay.cli.verify;
 
 import hearsay.base.platform.OperatingSystem;
-import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.EnumConverters;
-import hearsay.cli.option.HttpUrlConverter;
-import hearsay.cli.option.PeerAddressConverter;
 import hearsay.cli.option.TlsOptions;
 import hearsay.cli.support.CommandTexts;
 import hearsay.cli.support.ConsoleWriter;
@@ -33,16 +30,13 @@ import picocli.CommandLine.Spec;
 public final class CheckNodeCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(
-      paramLabel = "HOST:PORT",
-      converter = PeerAddressConverter.class,
-      descriptionKey = "node")
+  @Parameters(paramLabel = "HOST:PORT", descriptionKey = "node")
   private PeerAddress node;
 
   @Option(names = "--rule", paramLabel = "RULE", converter = EnumConverters.CounterOnly.class)
   private Rule rule = Rule.PN;
 
-  @Option(names = "--discovery", paramLabel = "URL", converter = HttpUrlConverter.class)
+  @Option(names = "--discovery", paramLabel = "URL")
   private @Nullable URI discovery;
 
   @Option(names = "--restart", paramLabel = "COMMAND")
@@ -51,11 +45,7 @@ public final class CheckNodeCommand implements Callable<Integer> {
   @Option(names = "--case", paramLabel = "NAME")
   private List<String> cases = List.of();
 
-  @Option(
-      names = "--timeout",
-      paramLabel = "TIME",
-      defaultValue = "3s",
-      converter = DurationConverter.class)
+  @Option(names = "--timeout", paramLabel = "TIME", defaultValue = "3s")
   private Duration timeout;
 
   @Option(names = "--json")

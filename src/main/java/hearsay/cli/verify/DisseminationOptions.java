@@ -38,7 +38,7 @@ final class DisseminationOptions implements CommandFiles.User {
 
   private @Nullable NumberRange nodes;
 
-  @Option(names = "--kill", paramLabel = "A..B", converter = NumberRange.Converter.class)
+  @Option(names = "--kill", paramLabel = "A..B")
   private @Nullable NumberRange percent;
 
   private long seed;

@@ -1,6 +1,5 @@
 package hearsay.cli.verify;
 
-import hearsay.cli.option.DurationConverter;
 import hearsay.cli.option.OutputPath;
 import hearsay.cli.support.ConsoleWriter;
 import hearsay.engine.net.transport.SystemClock;
@@ -31,18 +30,10 @@ public final class MaelstromCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
 
-  @Option(
-      names = "--sync-interval",
-      paramLabel = "TIME",
-      defaultValue = "200ms",
-      converter = DurationConverter.class)
+  @Option(names = "--sync-interval", paramLabel = "TIME", defaultValue = "200ms")
   private Duration syncInterval;
 
-  @Option(
-      names = "--gather",
-      paramLabel = "TIME",
-      defaultValue = "30ms",
-      converter = DurationConverter.class)
+  @Option(names = "--gather", paramLabel = "TIME", defaultValue = "30ms")
   private Duration gather;
 
   @Option(names = "--data-dir", paramLabel = "DIR", converter = OutputPath.ToFolder.class)

@@ -30,7 +30,7 @@ public final class SimulateCommand implements Callable<Integer> {
   @Mixin private DisseminationOptions dissemination;
   @Mixin private GossipOptions gossip;
 
-  @Option(names = "--nodes", paramLabel = "A..B", converter = NumberRange.Converter.class)
+  @Option(names = "--nodes", paramLabel = "A..B")
   private @Nullable NumberRange nodes;
 
   @Option(names = "--seed", paramLabel = "S", converter = ReportedSeed.Converter.class)

@@ -1,10 +1,8 @@
 package hearsay.cli.window;
 
-import hearsay.cli.option.ConsistencyConverter;
 import hearsay.cli.option.DeliveryOption;
 import hearsay.cli.option.EngineOptions;
 import hearsay.cli.option.HostConverter;
-import hearsay.cli.option.HttpUrlConverter;
 import hearsay.cli.option.InputFile;
 import hearsay.cli.option.LessonArgument;
 import hearsay.cli.option.ProgramOptions;
@@ -72,7 +70,7 @@ public final class LabArguments {
   @Option(names = "--bug", paramLabel = "NAME")
   private InjectedBug bug = InjectedBug.NONE;
 
-  @Option(names = "--consistency", paramLabel = "LEVEL|W,R", converter = ConsistencyConverter.class)
+  @Option(names = "--consistency", paramLabel = "LEVEL|W,R")
   private Consistency consistency = Consistency.EVENTUAL;
 
   @Option(names = "--topology", paramLabel = "T")
@@ -87,13 +85,13 @@ public final class LabArguments {
   @Option(names = "--seed", paramLabel = "S")
   private @Nullable String seed;
 
-  @Option(names = "--discovery", paramLabel = "URL", converter = HttpUrlConverter.class)
+  @Option(names = "--discovery", paramLabel = "URL")
   private @Nullable URI discovery;
 
   @Option(names = "--discovery-port", paramLabel = "PORT")
   private @Nullable Integer discoveryPort;
 
-  @Option(names = "--host", paramLabel = "ADDRESS", converter = HostConverter.class)
+  @Option(names = "--host", paramLabel = "ADDRESS")
   private @Nullable InetAddress host;
 
   @ArgGroup(exclusive = false)

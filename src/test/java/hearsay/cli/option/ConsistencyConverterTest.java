@@ -18,7 +18,7 @@ class ConsistencyConverterTest {
     "'ALL,linearizable',all,linearizable"
   })
   void parsesNamesAndPairs(String text, String write, String read) {
-    var consistency = new ConsistencyConverter().convert(text);
+    var consistency = ValueConverters.toConsistency(text);
 
     assertThat(consistency.write()).hasToString(write);
     assertThat(consistency.read()).hasToString(read);
@@ -27,7 +27,7 @@ class ConsistencyConverterTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "0", "2,", "3,2,2", "strong", "linearizable,1"})
   void rejectsAnythingElse(String text) {
-    assertThatThrownBy(() -> new ConsistencyConverter().convert(text))
+    assertThatThrownBy(() -> ValueConverters.toConsistency(text))
         .hasMessage(CommandTexts.get("consistency.invalid", text));
   }
 }

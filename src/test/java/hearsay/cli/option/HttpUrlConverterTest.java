@@ -10,8 +10,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.TypeConversionException;
 
 class HttpUrlConverterTest {
-  private final HttpUrlConverter converter = new HttpUrlConverter();
-
   @ParameterizedTest
   @CsvSource({
     "http://lab5:8000, http://lab5:8000",
@@ -23,7 +21,7 @@ class HttpUrlConverterTest {
     "http://lab5.uni.example, http://lab5.uni.example:80"
   })
   void takesAnyNameThatAHostMayHave(String text, String url) {
-    assertThat(converter.convert(text)).hasToString(url);
+    assertThat(ValueConverters.toUrl(text)).hasToString(url);
   }
 
   @ParameterizedTest
@@ -40,7 +38,7 @@ class HttpUrlConverterTest {
         "http://la b5:8000"
       })
   void refusesWhatIsNoServer(String text) {
-    assertThatThrownBy(() -> converter.convert(text))
+    assertThatThrownBy(() -> ValueConverters.toUrl(text))
         .isInstanceOf(TypeConversionException.class)
         .hasMessage(CommandTexts.get("url.none", text));
   }

@@ -24,13 +24,13 @@ class OptionSpellingTest {
   @ParameterizedTest
   @ValueSource(strings = {"10..1.000", "10-1000", "10 – 1,000"})
   void readsRanges(String text) {
-    assertThat(new NumberRange.Converter().convert(text)).isEqualTo(new NumberRange(10, 1000));
+    assertThat(NumberRange.parse(text)).isEqualTo(new NumberRange(10, 1000));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1.5 min", "1m30s"})
   void readsTimesWithUnits(String text) {
-    assertThat(new DurationConverter().convert(text)).hasSeconds(90);
+    assertThat(ValueConverters.toDuration(text)).hasSeconds(90);
     assertThat(new PointInTimeConverter().convert(text).count()).isEqualTo(90_000);
   }
 }
