@@ -114,15 +114,14 @@ public final class Cluster implements Engine {
             links::passable,
             this::isJoining);
     this.clocks = new NodeClocks(journal);
-    this.operations =
-        new OperationDispatcher(settings.rule(), members, clock, waits, clocks, journal, client);
+    this.operations = new OperationDispatcher(waits, clocks, journal, client);
     this.demoNodes = new DemoNodes(settings.listenConfig().identity());
     this.discovery =
         new Discovery(
             settings, journal, members.externalNodes(), () -> members.size() > LARGE_CLUSTER_NODES);
     this.membership =
         new MembershipChanges(settings, journal, members, links, linkEditor, discovery);
-    this.retirement = new Retirement(clock, members, waits, links, discovery);
+    this.retirement = new Retirement(waits, links, discovery);
     this.rounds = new RoundDriver(waits, links, journal);
     this.admission = new Admission(settings, waits, commands, discovery, membership, rounds);
     this.toggle = new DeliverySwitch(members, waits, links, matcher, journal);

@@ -5,6 +5,7 @@ import hearsay.cluster.member.Member;
 import hearsay.cluster.member.Members;
 import hearsay.cluster.observe.FrameMatcher;
 import hearsay.cluster.settings.ClusterSettings;
+import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.net.transport.LossReason;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.gossip.GossipMode;
@@ -32,10 +33,7 @@ record DeliverySwitch(
   /// Changes the style of gossip between two rounds. *Manual* stays on or off.
   void setGossip(GossipMode mode, long seed) {
     var now = journal.latest();
-    var refusal = ClusterSettings.gossipRefusal(mode, now);
-    if (refusal.isPresent()) {
-      throw new IllegalArgumentException(refusal.get());
-    }
+    CommandRefusal.throwIfPresent(ClusterSettings.gossipRefusal(mode, now));
     if (now.rounds().isOn()) {
       applyGossip(mode, now.rounds().seed());
     } else if (mode.hasRounds()) {

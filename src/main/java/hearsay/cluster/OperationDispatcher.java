@@ -29,17 +29,10 @@ final class OperationDispatcher {
   private final QuorumClient client;
   private final AtomicLong batches = new AtomicLong();
 
-  OperationDispatcher(
-      Rule rule,
-      Members members,
-      ClusterClock clock,
-      NodeWaits waits,
-      NodeClocks clocks,
-      Journal journal,
-      QuorumClient client) {
-    this.rule = rule;
-    this.members = members;
-    this.clock = clock;
+  OperationDispatcher(NodeWaits waits, NodeClocks clocks, Journal journal, QuorumClient client) {
+    this.rule = waits.rule();
+    this.members = waits.members();
+    this.clock = waits.clock();
     this.waits = waits;
     this.clocks = clocks;
     this.journal = journal;

@@ -24,14 +24,9 @@ final class Retirement {
   private final Discovery discovery;
   private boolean isFrozen;
 
-  Retirement(
-      ClusterClock clock,
-      Members members,
-      NodeWaits waits,
-      LinkControl links,
-      Discovery discovery) {
-    this.clock = clock;
-    this.members = members;
+  Retirement(NodeWaits waits, LinkControl links, Discovery discovery) {
+    this.clock = waits.clock();
+    this.members = waits.members();
     this.waits = waits;
     this.links = links;
     this.discovery = discovery;

@@ -23,11 +23,7 @@ final class TaskQueue {
   }
 
   @Nullable Task poll() {
-    var task = peek();
-    if (task != null) {
-      cancel(task);
-    }
-    return task;
+    return tasks.pollFirst();
   }
 
   void cancel(Task task) {

@@ -11,23 +11,19 @@ import hearsay.cluster.observe.WaitingMessages.Waiting;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.cluster.settings.CommandRefusal;
 import hearsay.engine.crdt.ReplicaState;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.net.transport.FaultyTransport;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.HeldFrame;
 import hearsay.engine.net.transport.Interceptor;
 import hearsay.engine.net.transport.Transport;
 import hearsay.engine.node.Event;
-import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.NodeSettings;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.protocol.Frame;
 import hearsay.engine.protocol.PeerAddress;
-import hearsay.engine.rule.CustomRule;
 import hearsay.engine.runtime.NodeRunner;
 import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.GossipSettings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
@@ -47,16 +43,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Registry that adds, crashes, restarts and removes the local nodes. Reading the registry is
 /// thread-safe, but changing it requires the `CommandLock`.
 public final class Members {
-  private final Rule rule;
-  private final @Nullable CustomRule custom;
   private final ClusterSettings cluster;
-  private final GossipSettings gossip;
-  private final InjectedBug bug;
   private final ClusterClock clock;
   private final Journal journal;
   private final FrameMatcher matcher;
@@ -81,11 +72,7 @@ public final class Members {
       ClusterClock clock,
       Journal journal,
       FrameMatcher matcher) {
-    this.rule = settings.rule();
-    this.custom = settings.custom();
     this.cluster = settings;
-    this.gossip = settings.gossip();
-    this.bug = settings.bug();
     this.clock = clock;
     this.journal = journal;
     this.matcher = matcher;
@@ -195,7 +182,7 @@ public final class Members {
 
   /// Whether the others learn of this node from its own first message, and not from the cluster.
   public boolean speaksFirst(String node) {
-    return !rule.type().hasHistory()
+    return !cluster.rule().type().hasHistory()
         && find(node).filter(it -> startups.isUnheard(it.address())).isPresent();
   }
 
@@ -402,13 +389,13 @@ public final class Members {
         new NodeSettings(
             initial.actor(),
             prepared.address(),
-            rule,
-            gossip.syncIntervalMillis() * 1_000_000L,
-            gossip.fanout(),
-            gossip.maxSyncPeers(),
+            cluster.rule(),
+            cluster.gossip().syncIntervalMillis() * 1_000_000L,
+            cluster.gossip().fanout(),
+            cluster.gossip().maxSyncPeers(),
             initial.recovered(),
-            bug,
-            custom);
+            cluster.bug(),
+            cluster.custom());
     var transport = prepared.transport();
     var runner =
         new NodeRunner(

@@ -94,10 +94,7 @@ public record ResumePoint(ClusterSnapshot snapshot, List<NodeSnapshot> nodes, Pa
   /// @throws IllegalArgumentException if no cluster can, with a message for the user
   public static ClusterSettings settings(
       ClusterSnapshot moment, ClusterSettings wanted, boolean allowsExternal) {
-    var obstacle = obstacle(moment, wanted.custom(), allowsExternal);
-    if (obstacle.isPresent()) {
-      throw new IllegalArgumentException(obstacle.get());
-    }
+    CommandRefusal.throwIfPresent(obstacle(moment, wanted.custom(), allowsExternal));
     var rule = moment.rule();
     var code = rule.isCustom() ? wanted.custom() : null;
     var nodes = localNodes(moment);

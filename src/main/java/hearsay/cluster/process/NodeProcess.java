@@ -1,5 +1,6 @@
 package hearsay.cluster.process;
 
+import hearsay.base.concurrent.Scheduler;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
@@ -81,7 +82,11 @@ final class NodeProcess {
     var command = new ArrayList<>(launcher);
     settings.forEach((key, value) -> command.add(key + "=" + value));
     var process = new ProcessBuilder(command).redirectError(Redirect.DISCARD).start();
-    var watchdog = Thread.startVirtualThread(() -> killAfterTimeout(process));
+    // Killing a process whose start-up times out unblocks the read of its output.
+    var watchdog =
+        Scheduler.SYSTEM.at(
+            System.nanoTime() + START_LIMIT.toNanos(),
+            () -> Scheduler.SYSTEM.spawn(process::destroyForcibly));
     try {
       var line = new BufferedReader(process.inputReader(StandardCharsets.UTF_8)).readLine();
       if (line == null) {
@@ -92,17 +97,7 @@ final class NodeProcess {
       process.destroyForcibly();
       throw new IOException(TEXTS.get("failed", String.valueOf(e.getMessage())), e);
     } finally {
-      watchdog.interrupt();
-    }
-  }
-
-  /// Kills the process if its start-up times out. This unblocks the thread that reads its output.
-  private static void killAfterTimeout(Process process) {
-    try {
-      Thread.sleep(START_LIMIT);
-      process.destroyForcibly();
-    } catch (InterruptedException e) {
-      // Start-up ended in time.
+      watchdog.cancel();
     }
   }
 

@@ -326,10 +326,7 @@ public record ClusterSettings(
 
   /// Throws the [#nodesRefusal], if there is one, as an [IllegalArgumentException].
   public static void checkNodes(Rule rule, int nodes) {
-    var refusal = nodesRefusal(rule, nodes);
-    if (refusal.isPresent()) {
-      throw new IllegalArgumentException(refusal.get());
-    }
+    CommandRefusal.throwIfPresent(nodesRefusal(rule, nodes));
   }
 
   /// Returns why a style of gossip does not suit the other settings, as a clause in the current
@@ -367,10 +364,7 @@ public record ClusterSettings(
   /// Throws the [#gossipRefusal], if there is one, as an [IllegalArgumentException].
   public static void checkGossip(
       GossipMode mode, Rule rule, InjectedBug bug, Consistency consistency) {
-    var refusal = gossipRefusal(mode, rule, bug, consistency);
-    if (refusal.isPresent()) {
-      throw new IllegalArgumentException(refusal.get());
-    }
+    CommandRefusal.throwIfPresent(gossipRefusal(mode, rule, bug, consistency));
   }
 
   /// Returns why a rule does not allow an update, in the current language.
@@ -384,9 +378,7 @@ public record ClusterSettings(
 
   /// Throws the [#updateRefusal], if there is one, as an [IllegalArgumentException].
   public static void checkUpdate(Rule rule, Operation update) {
-    if (!rule.allows(update)) {
-      throw new IllegalArgumentException(updateRefusal(rule, update).orElseThrow());
-    }
+    CommandRefusal.throwIfPresent(updateRefusal(rule, update));
   }
 
   /// Throws an [IllegalArgumentException] if manual delivery does not allow so many nodes.

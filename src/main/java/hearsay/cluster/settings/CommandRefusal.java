@@ -2,6 +2,7 @@ package hearsay.cluster.settings;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.event.Link;
+import java.util.Optional;
 
 /// Factory for exceptions that reject a cluster command with a localised message.
 public final class CommandRefusal {
@@ -19,5 +20,12 @@ public final class CommandRefusal {
 
   public static IllegalArgumentException because(String key, Object... parts) {
     return new IllegalArgumentException(TEXTS.get(key, parts));
+  }
+
+  /// Refuses the command if there is a reason, which is a message for the user.
+  public static void throwIfPresent(Optional<String> reason) {
+    if (reason.isPresent()) {
+      throw new IllegalArgumentException(reason.get());
+    }
   }
 }
