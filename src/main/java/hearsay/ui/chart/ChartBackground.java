@@ -104,15 +104,14 @@ final class ChartBackground {
   /// Draws a legend above the plot, omitting the phrases that do not fit.
   void drawLegend(Area plot, int argb, List<String> phrases) {
     double room = surface.width() - plot.left();
-    var text = new StringBuilder();
+    var text = "";
     for (var phrase : phrases) {
       var longer = text.isEmpty() ? phrase : text + " · " + phrase;
       if (text.isEmpty() || textWidth(longer, em) <= room) {
-        text.setLength(0);
-        text.append(longer);
+        text = longer;
       }
     }
-    surface.write(text.toString(), plot.left(), 0.95 * em, Anchor.START, argb);
+    surface.write(text, plot.left(), 0.95 * em, Anchor.START, argb);
   }
 
   boolean isMouseOver(Area plot) {

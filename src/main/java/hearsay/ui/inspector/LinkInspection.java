@@ -30,20 +30,12 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /// The inspector content for a link, with both directions side by side.
-final class LinkInspection {
+///
+/// @param sides `direction`, and then its reverse
+record LinkInspection(InspectionContext context, Link direction, List<LinkSnapshot> sides) {
   private static final Texts TEXTS = Texts.of(LinkInspection.class);
 
   private static final int MAX_FLIGHTS = 20;
-
-  private final InspectionContext context;
-  private final Link direction;
-  private final List<LinkSnapshot> sides;
-
-  private LinkInspection(InspectionContext context, Link direction) {
-    this.context = context;
-    this.direction = direction;
-    this.sides = List.of(side(context, direction), side(context, direction.reversed()));
-  }
 
   private static LinkSnapshot side(InspectionContext context, Link link) {
     return context.snapshot().link(link).orElseGet(() -> LinkSnapshot.fresh(link));
@@ -51,7 +43,8 @@ final class LinkInspection {
 
   /// Builds the inspector content for a link, with `direction` in the left column.
   static Inspection of(InspectionContext context, Link direction) {
-    return new LinkInspection(context, direction).inspection();
+    var sides = List.of(side(context, direction), side(context, direction.reversed()));
+    return new LinkInspection(context, direction, sides).inspection();
   }
 
   private Inspection inspection() {
@@ -96,14 +89,14 @@ final class LinkInspection {
             Cell.quiet(""),
             Cell.strong(direction.toString()),
             Cell.strong(direction.reversed().toString())));
-    rows.add(row(TEXTS.get("link.state"), this::state));
+    rows.add(row("link.state", this::state));
     if (sides.stream()
         .anyMatch(side -> !side.faults().withSevered(false).equals(LinkFaults.NONE))) {
-      rows.add(row(TEXTS.get("link.faults"), this::faults));
+      rows.add(row("link.faults", this::faults));
     }
-    rows.add(row(TEXTS.get("link.sockets"), this::sockets));
+    rows.add(row("link.sockets", this::sockets));
     if (sides.stream().anyMatch(LinkSnapshot::isEncrypted)) {
-      rows.add(row(TEXTS.get("link.proved"), LinkInspection::provenPeers));
+      rows.add(row("link.proved", LinkInspection::provenPeers));
     }
     return Section.of("", SectionColumn.TWO_VALUES, rows);
   }
@@ -153,19 +146,16 @@ final class LinkInspection {
 
   private Section traffic() {
     var rows = new ArrayList<Row>();
-    rows.add(count(TEXTS.get("frames.sent"), LinkSnapshot.Traffic::framesSent));
-    rows.add(count(TEXTS.get("frames.delivered"), LinkSnapshot.Traffic::framesDelivered));
-    rows.add(count(TEXTS.get("frames.taught"), LinkSnapshot.Traffic::framesUseful));
+    rows.add(count("frames.sent", LinkSnapshot.Traffic::framesSent));
+    rows.add(count("frames.delivered", LinkSnapshot.Traffic::framesDelivered));
+    rows.add(count("frames.taught", LinkSnapshot.Traffic::framesUseful));
     rows.add(
-        count(
-            TEXTS.get("frames.redundant"),
-            traffic -> traffic.framesDelivered() - traffic.framesUseful()));
-    rows.add(
-        row(TEXTS.get("frames.bytes"), side -> InspectorFormat.bytes(side.traffic().bytesSent())));
-    rows.add(count(TEXTS.get("frames.lost"), LinkSnapshot.Traffic::framesLost));
-    rows.add(count(TEXTS.get("frames.unsent"), LinkSnapshot.Traffic::framesUnsent));
+        count("frames.redundant", traffic -> traffic.framesDelivered() - traffic.framesUseful()));
+    rows.add(row("frames.bytes", side -> InspectorFormat.bytes(side.traffic().bytesSent())));
+    rows.add(count("frames.lost", LinkSnapshot.Traffic::framesLost));
+    rows.add(count("frames.unsent", LinkSnapshot.Traffic::framesUnsent));
     if (sides.stream().anyMatch(side -> !side.traffic().losses().isEmpty())) {
-      rows.add(row(TEXTS.get("frames.why"), LinkInspection::losses));
+      rows.add(row("frames.why", LinkInspection::losses));
     }
     return Section.of(TEXTS.get("frames"), SectionColumn.TWO_VALUES, rows);
   }
@@ -185,11 +175,12 @@ final class LinkInspection {
   }
 
   private Section latency() {
-    var rows = new ArrayList<Row>();
-    rows.add(span(TEXTS.get("latency.last"), Latency::lastNanos));
-    rows.add(span(TEXTS.get("latency.mean"), Latency::meanNanos));
-    rows.add(span(TEXTS.get("latency.least"), Latency::minNanos));
-    rows.add(span(TEXTS.get("latency.most"), Latency::maxNanos));
+    var rows =
+        List.of(
+            span("latency.last", Latency::lastNanos),
+            span("latency.mean", Latency::meanNanos),
+            span("latency.least", Latency::minNanos),
+            span("latency.most", Latency::maxNanos));
     return Section.of(TEXTS.get("latency"), SectionColumn.TWO_VALUES, rows);
   }
 
@@ -227,20 +218,20 @@ final class LinkInspection {
         new Selection.Frame(flight.frame(), flight.link(), flight.position()));
   }
 
-  private Row row(String name, Function<LinkSnapshot, String> text) {
+  private Row row(String key, Function<LinkSnapshot, String> text) {
     return Row.cells(
-        Cell.quiet(name),
+        Cell.quiet(TEXTS.get(key)),
         Cell.of(text.apply(sides.getFirst())),
         Cell.of(text.apply(sides.getLast())));
   }
 
-  private Row count(String name, ToLongFunction<LinkSnapshot.Traffic> count) {
-    return row(name, side -> InspectorFormat.grouped(count.applyAsLong(side.traffic())));
+  private Row count(String key, ToLongFunction<LinkSnapshot.Traffic> count) {
+    return row(key, side -> InspectorFormat.grouped(count.applyAsLong(side.traffic())));
   }
 
-  private Row span(String name, ToLongFunction<Latency> nanos) {
+  private Row span(String key, ToLongFunction<Latency> nanos) {
     return row(
-        name,
+        key,
         side -> {
           var latency = side.traffic().latency();
           return latency.count() == 0 ? "–" : TimeFormat.span(nanos.applyAsLong(latency));

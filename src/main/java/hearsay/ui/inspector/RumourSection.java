@@ -10,7 +10,6 @@ import hearsay.ui.inspector.content.Section;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.model.format.TimeFormat;
 import hearsay.ui.model.selection.Selection;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +27,13 @@ final class RumourSection {
 
   static Section of(Rumour rumour, InspectionContext context) {
 
-    var rows = new ArrayList<Row>();
-    rumour.receipts().entrySet().stream()
-        .filter(heard -> heard.getValue().position() < context.end())
-        .sorted(ORDER)
-        .limit(Section.MAX_ROWS)
-        .map(heard -> row(heard.getKey(), heard.getValue(), context))
-        .forEach(rows::add);
+    var rows =
+        rumour.receipts().entrySet().stream()
+            .filter(heard -> heard.getValue().position() < context.end())
+            .sorted(ORDER)
+            .limit(Section.MAX_ROWS)
+            .map(heard -> row(heard.getKey(), heard.getValue(), context))
+            .toList();
     return Section.of(TEXTS.get("trace", rumour.text()), SectionColumn.TRACE, rows);
   }
 

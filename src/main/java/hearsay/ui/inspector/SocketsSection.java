@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// The section that lists a node's links and their sockets in both directions.
 record SocketsSection(InspectionContext context, NodeSnapshot node) {
@@ -62,39 +61,29 @@ record SocketsSection(InspectionContext context, NodeSnapshot node) {
   }
 
   private int rank(String peer) {
-    return isSevered(peer) ? 1 : hasSockets(peer) ? 0 : 2;
+    return cuts(peer) == 2 ? 1 : hasSockets(peer) ? 0 : 2;
   }
 
   private boolean hasSockets(String peer) {
-    var out = link(new Link(node.name(), peer));
-    var in = link(new Link(peer, node.name()));
-    return (out != null && !out.sockets().isEmpty()) || (in != null && !in.sockets().isEmpty());
+    return directions(peer).anyMatch(link -> !link.sockets().isEmpty());
   }
 
-  private boolean isSevered(String peer) {
-    return isSevered(link(new Link(node.name(), peer)))
-        && isSevered(link(new Link(peer, node.name())));
+  private long cuts(String peer) {
+    return directions(peer).filter(link -> link.faults().isSevered()).count();
   }
 
-  private boolean isEitherSevered(Link out) {
-    return isSevered(link(out)) || isSevered(link(out.reversed()));
-  }
-
-  private static boolean isSevered(@Nullable LinkSnapshot link) {
-    return link != null && link.faults().isSevered();
-  }
-
-  private @Nullable LinkSnapshot link(Link link) {
-    return context.snapshot().links().get(link);
+  private Stream<LinkSnapshot> directions(String peer) {
+    var out = new Link(node.name(), peer);
+    return Stream.of(out, out.reversed()).flatMap(link -> context.snapshot().link(link).stream());
   }
 
   private void add(List<Row> rows, String peer) {
     var out = new Link(node.name(), peer);
-    if (isSevered(peer)) {
+    if (cuts(peer) == 2) {
       rows.add(row(SEVERED, Tone.CUT, "↔ " + peer, context.cutText(out), out));
       return;
     }
-    if (rank(peer) == 2 && !isEitherSevered(out)) {
+    if (cuts(peer) == 0 && !hasSockets(peer)) {
       rows.add(row(NONE, Tone.QUIET, "↔ " + peer, TEXTS.get("socket.none"), out));
       return;
     }
@@ -104,7 +93,7 @@ record SocketsSection(InspectionContext context, NodeSnapshot node) {
 
   private void addDirection(
       List<Row> rows, Link direction, String name, String listener, String key) {
-    var link = link(direction);
+    var link = context.snapshot().links().get(direction);
     if (link == null) {
       return;
     }

@@ -53,8 +53,7 @@ final class StartTimeIndex implements JournalCursor.Reader {
   /// Returns when the link was last cut, in epoch milliseconds, if known. The link must still be
   /// cut at `position`.
   OptionalLong severedSince(Link link, long position) {
-    var known = links.getOrDefault(link, List.of());
-    return last(known, position);
+    return last(links.getOrDefault(link, List.of()), position);
   }
 
   @Override
@@ -99,11 +98,9 @@ final class StartTimeIndex implements JournalCursor.Reader {
   }
 
   private static OptionalLong last(List<Moment> moments, long position) {
-    for (int i = moments.size() - 1; i >= 0; i--) {
-      if (moments.get(i).position() < position) {
-        return OptionalLong.of(moments.get(i).wallMillis());
-      }
-    }
-    return OptionalLong.empty();
+    return moments.reversed().stream()
+        .filter(it -> it.position() < position)
+        .mapToLong(Moment::wallMillis)
+        .findFirst();
   }
 }

@@ -24,11 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class VectorSection {
   private static final Texts TEXTS = Texts.of(VectorSection.class);
 
-  /// The counter entries of one node, one for each replica ID that the node has had.
-  private static final class Entries extends TreeMap<ActorId, Tally> {
-    private static final long serialVersionUID = 1;
-  }
-
   private final ClusterSnapshot snapshot;
   private final Replicas replicas;
   private final String owner;
@@ -76,8 +71,8 @@ final class VectorSection {
   }
 
   /// Groups counter entries by node name, adding zeros for nodes whose updates have not arrived.
-  private Map<String, Entries> byName(PnCounter state) {
-    var byName = new TreeMap<String, Entries>(NodeNames.ORDER);
+  private Map<String, Map<ActorId, Tally>> byName(PnCounter state) {
+    var byName = new TreeMap<String, Map<ActorId, Tally>>(NodeNames.ORDER);
     state.forEach((actor, tally) -> put(byName, actor, tally));
     for (var node : snapshot.nodes().values()) {
       if (!own(node, node.actor()).equals(Tally.ZERO)
@@ -88,11 +83,11 @@ final class VectorSection {
     return byName;
   }
 
-  private static void put(Map<String, Entries> byName, ActorId actor, Tally tally) {
-    byName.computeIfAbsent(actor.name(), name -> new Entries()).put(actor, tally);
+  private static void put(Map<String, Map<ActorId, Tally>> byName, ActorId actor, Tally tally) {
+    byName.computeIfAbsent(actor.name(), name -> new TreeMap<>()).put(actor, tally);
   }
 
-  private void addName(String name, Entries entries) {
+  private void addName(String name, Map<ActorId, Tally> entries) {
     if (entries.size() == 1) {
       entries.forEach((actor, tally) -> add(replicas.label(actor), actor, tally));
       return;

@@ -109,10 +109,6 @@ final class DiagramViewModel {
         .anyMatch(event -> event.position() == position);
   }
 
-  boolean isFollowing() {
-    return viewport.isFollowing();
-  }
-
   /// Returns the usual font size in pixels. It depends only on the diagram's size, so the text is
   /// large on any large stage, and projector mode cannot take room from the lines.
   static double usualEm(double width, double height) {

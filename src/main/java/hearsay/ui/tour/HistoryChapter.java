@@ -11,12 +11,7 @@ import java.util.Collection;
 import javafx.scene.input.KeyCode;
 
 /// The tour chapter on the inspector, the charts, the timeline and causality.
-final class HistoryChapter {
-  private final TourDriver driver;
-
-  HistoryChapter(TourDriver driver) {
-    this.driver = driver;
-  }
+record HistoryChapter(TourDriver driver) {
 
   void play() {
     diverge();

@@ -26,20 +26,12 @@ import javafx.stage.Stage;
 
 /// A tour that plays every built-in lesson in projector mode and saves a screenshot of each outcome
 /// as `lesson-ID.png`. The tour takes a few minutes and needs a display or headless JavaFX.
-public final class LessonTour {
+public record LessonTour(Path directory, Consumer<String> out) {
   /// The width of the largest 16:9 window that fits the headless JavaFX platform's screen.
   private static final double WIDTH = 1760;
 
   private static final double HEIGHT = 990;
   private static final long SEED = 1;
-
-  private final Path directory;
-  private final Consumer<String> out;
-
-  public LessonTour(Path directory, Consumer<String> out) {
-    this.directory = directory;
-    this.out = out;
-  }
 
   /// Plays the lessons, exits JavaFX and returns whether every lesson succeeded. Call this method
   /// only once per process, and not on the JavaFX application thread.

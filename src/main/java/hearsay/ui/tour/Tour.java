@@ -22,7 +22,11 @@ import org.jspecify.annotations.Nullable;
 
 /// An automated demonstration of the main features that produces screenshots and a report. The tour
 /// takes under two minutes and needs a display or the headless JavaFX platform.
-public final class Tour {
+///
+/// @param nodes from [#MIN_NODES] to [#MAX_NODES]
+/// @param recordingFile the file in which to record the first chapter, or null to record nothing
+/// @param out receives each line of the report
+public record Tour(int nodes, Path directory, @Nullable Path recordingFile, Consumer<String> out) {
   /// The minimum cluster size. The tour's partition needs at least two nodes on each side.
   public static final int MIN_NODES = 4;
 
@@ -32,22 +36,6 @@ public final class Tour {
   private static final double WIDTH = 1280;
   private static final double HEIGHT = 800;
   private static final long SEED = 1;
-
-  private final int nodes;
-  private final Path directory;
-  private final @Nullable Path recordingFile;
-  private final Consumer<String> out;
-
-  /// Creates a tour of a cluster with [#MIN_NODES] to [#MAX_NODES] nodes.
-  ///
-  /// @param recordingFile the file in which to record the first chapter, or null to record nothing
-  /// @param out receives each line of the report
-  public Tour(int nodes, Path directory, @Nullable Path recordingFile, Consumer<String> out) {
-    this.nodes = nodes;
-    this.directory = directory;
-    this.recordingFile = recordingFile;
-    this.out = out;
-  }
 
   /// Plays the tour, exits JavaFX and returns whether all checks passed. One chapter is played for
   /// each counter type in `rules`. The remaining chapters are played only if `rules` lists every

@@ -134,7 +134,7 @@ class DiagramViewModelTest {
     load.goOn(1_000, 1_000_000_000L);
     var later = live();
 
-    assertThat(viewModel.isFollowing()).isFalse();
+    assertThat(viewModel.viewport().isFollowing()).isFalse();
     assertThat(later).isEqualTo(panned);
 
     viewModel.follow();

@@ -15,7 +15,9 @@ import java.util.Set;
 
 /// Commands that read, crash, restart and remove nodes, erase their disks and set their clocks.
 /// Application thread only.
-public final class NodeCommands {
+///
+/// @param addLogs plays the steps again with logs
+public record NodeCommands(CommandGate gate, Captions captions, Notices notices, Runnable addLogs) {
   /// The clock errors that the menus offer, from slow to fast.
   public static final List<Long> CLOCK_OFFSETS_MILLIS =
       List.of(-60_000L, -10_000L, 0L, 10_000L, 60_000L);
@@ -24,19 +26,6 @@ public final class NodeCommands {
   public static final Control CLOCK_CONTROL = Control.EVERYTHING;
 
   private static final Texts TEXTS = Texts.of(NodeCommands.class);
-
-  private final CommandGate gate;
-  private final Captions captions;
-  private final Notices notices;
-  private final Runnable addLogs;
-
-  /// @param addLogs plays the steps again with logs
-  public NodeCommands(CommandGate gate, Captions captions, Notices notices, Runnable addLogs) {
-    this.addLogs = addLogs;
-    this.gate = gate;
-    this.captions = captions;
-    this.notices = notices;
-  }
 
   /// Whether the current lesson has locked a control.
   public boolean isLocked(Control control) {

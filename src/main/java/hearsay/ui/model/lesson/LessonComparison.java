@@ -131,11 +131,11 @@ public final class LessonComparison {
         progress -> {
           var whatIf =
               new WhatIf(playing.lesson(), page, real.recordedUntil(end), visit.revealedAt());
-          return LessonRun.record(whatIf.scriptFor(option.scenario()), SEED, progress);
-        },
-        journal -> {
-          comparison.compare(journal, () -> TEXTS.get("world.real"), () -> TEXTS.get("world"));
-          shown.set(option);
+          var journal = LessonRun.record(whatIf.scriptFor(option.scenario()), SEED, progress);
+          return () -> {
+            comparison.compare(journal, () -> TEXTS.get("world.real"), () -> TEXTS.get("world"));
+            shown.set(option);
+          };
         },
         TEXTS.get("world.failed"));
   }

@@ -16,14 +16,11 @@ public record ScoreText(Score score) {
     return SCORE.get("points", points, total);
   }
 
-  /// Describes a completed lesson and its score.
+  /// Describes a completed lesson and its score, if it has one.
   public static String headline(int points, int total) {
-    return total == 0 ? completed() : SCORE.get("completed.score", points(points, total));
-  }
-
-  /// Describes a completed lesson that has no score.
-  public static String completed() {
-    return SCORE.get("completed");
+    return total == 0
+        ? SCORE.get("completed")
+        : SCORE.get("completed.score", points(points, total));
   }
 
   public String headline() {

@@ -47,8 +47,6 @@ public final class VerdictViewModel {
   private boolean isExplained;
   private long explainedAtNanos;
 
-  public VerdictViewModel() {}
-
   /// The headline, with the line under it as the detail.
   public ReadOnlyObjectProperty<VerdictText> verdictProperty() {
     return verdict.getReadOnlyProperty();

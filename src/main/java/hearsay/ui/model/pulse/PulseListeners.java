@@ -25,8 +25,6 @@ public final class PulseListeners {
   private final List<Registration> registrations = new ArrayList<>();
   private long frameStartNanos;
 
-  public PulseListeners() {}
-
   public void add(PulseListener listener) {
     add(() -> true, listener);
   }

@@ -50,11 +50,6 @@ public record RaceResult(Side left, Side right, boolean hasFaults) implements Ex
     public String text() {
       return result.speedText() + " " + result.costText();
     }
-
-    @Override
-    public List<String> nodes() {
-      return List.of();
-    }
   }
 
   static RaceResult of(List<String> names, List<Finish> finishes, boolean hasFaults) {
@@ -121,11 +116,6 @@ public record RaceResult(Side left, Side right, boolean hasFaults) implements Ex
             : TEXTS.get("only", winner.name);
     var key = cheaper().map(it -> it.equals(winner) ? "win.fewer" : "win.more").orElse("win.same");
     return sentence(TEXTS.get(key, win));
-  }
-
-  @Override
-  public List<String> nodes() {
-    return List.of();
   }
 
   @Override

@@ -292,21 +292,9 @@ public final class Recordings {
     return found;
   }
 
-  public interface RecordingTask {
-    /// Creates the recording on a background thread. `progress` takes the completed fraction (0 to
-    /// 1) and throws if the task has been cancelled.
-    Journal make(DoubleConsumer progress) throws IOException, RecordingException;
-  }
-
-  /// Creates a recording in the background and passes it to `done` on the application thread.
-  public void make(String message, RecordingTask task, Consumer<Journal> done, String failure) {
-    begin(
-        message,
-        progress -> {
-          var journal = task.make(progress);
-          return () -> done.accept(journal);
-        },
-        errorReporter(failure, TEXTS.get("session.lesson.remedy")));
+  /// Starts a task that creates a recording in the background. A failure becomes a notice.
+  public void make(String message, BackgroundWork.Task task, String failure) {
+    begin(message, task, errorReporter(failure, TEXTS.get("session.lesson.remedy")));
   }
 
   /// Opens a recording at its end, keeping the current layout.

@@ -14,7 +14,9 @@ public interface Claim {
   String text();
 
   /// Returns the nodes that the statement names, so that the graph can label them.
-  List<String> nodes();
+  default List<String> nodes() {
+    return List.of();
+  }
 
   /// Returns what the statement means as a headline.
   default Kind kind() {

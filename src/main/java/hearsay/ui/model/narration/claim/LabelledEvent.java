@@ -1,7 +1,6 @@
 package hearsay.ui.model.narration.claim;
 
 import hearsay.base.text.ProcessNames;
-import java.util.List;
 
 /// The diagram's latest event, as the bar describes it.
 ///
@@ -41,11 +40,6 @@ public record LabelledEvent(
     @Override
     public String text() {
       return ProcessNames.verbatim(words);
-    }
-
-    @Override
-    public List<String> nodes() {
-      return List.of();
     }
   }
 }

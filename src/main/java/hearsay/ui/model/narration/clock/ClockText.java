@@ -121,11 +121,6 @@ public record ClockText(DiagramIndex index, DiagramClocks clocks, boolean isVect
     }
 
     @Override
-    public List<String> nodes() {
-      return List.of();
-    }
-
-    @Override
     public Kind kind() {
       return Kind.PARTITIONED;
     }

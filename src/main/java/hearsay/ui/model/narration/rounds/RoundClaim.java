@@ -7,7 +7,6 @@ import hearsay.journal.text.GossipText;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.claim.Claim;
 import hearsay.ui.model.narration.claim.Kind;
-import java.util.List;
 import java.util.Locale;
 
 /// A claim about gossip in rounds. [RoundNarrator] decides which ones hold.
@@ -83,10 +82,5 @@ public sealed interface RoundClaim extends Claim {
       case StoppedApart() -> texts.get("apart");
       case AtLimit() -> texts.get("limit", GossipRounds.MAX_PER_STEP);
     };
-  }
-
-  @Override
-  default List<String> nodes() {
-    return List.of();
   }
 }
