@@ -4,6 +4,7 @@ import static hearsay.ui.control.FormControls.button;
 import static hearsay.ui.control.FormControls.label;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -72,18 +73,18 @@ public final class ScalePane extends VBox {
     clusterSize.setValue(clusterSize.getItems().getFirst());
     Stream.of(maxNodes, clusterSize)
         .forEach(sizes -> LocalizedBindings.onLanguageChange(sizes, () -> installConverter(sizes)));
-    var about = label("", "quiet");
-    LocalizedBindings.bind(
-        about.textProperty(),
-        () -> TEXTS.get(isFailureExperiment.get() ? "kill.about" : "scale.about"),
-        isFailureExperiment);
-    var result = label("", "words");
-    LocalizedBindings.bind(
-        result.textProperty(),
-        this::conclusion,
-        lab.progressProperty(),
-        lab.failureProperty(),
-        isFailureExperiment);
+    var about =
+        label(
+            () -> TEXTS.get(isFailureExperiment.get() ? "kill.about" : "scale.about"),
+            "quiet",
+            isFailureExperiment);
+    var result =
+        label(
+            this::conclusion,
+            "words",
+            lab.progressProperty(),
+            lab.failureProperty(),
+            isFailureExperiment);
     getChildren().addAll(experimentSelector(), about, actions(export), chart, result);
     VBox.setVgrow(chart, Priority.ALWAYS);
     chart.setMinSize(0, 0);
@@ -169,24 +170,17 @@ public final class ScalePane extends VBox {
     Visibility.bind(start, isRunning.not());
     var cancel = button(() -> TEXTS.get("cancel"), "scaleCancel", lab::cancel);
     Visibility.bind(cancel, isRunning);
-    var progress = label("", "quiet");
+    var progress = label(this::progressText, "quiet", lab.progressProperty());
     progress.setId("scaleProgress");
-    LocalizedBindings.bind(
-        progress.textProperty(),
-        () ->
-            isRunning.get()
-                ? TEXTS.get("percent", Math.min(99, Math.round(100 * lab.progressProperty().get())))
-                : "",
-        lab.progressProperty());
     if (!maxNodes.getItems().contains(ScaleSweep.MAX_NODES)) {
       Tooltips.install(maxNodes, () -> TEXTS.get("scale.memory"));
     }
     HBox.setHgrow(progress, Priority.ALWAYS);
-    var upTo = label("", "name");
-    LocalizedBindings.bind(
-        upTo.textProperty(),
-        () -> TEXTS.get(isFailureExperiment.get() ? "kill.among" : "scale.up_to"),
-        isFailureExperiment);
+    var upTo =
+        label(
+            () -> TEXTS.get(isFailureExperiment.get() ? "kill.among" : "scale.up_to"),
+            "name",
+            isFailureExperiment);
     Stream.of(upTo, start, cancel, export).forEach(it -> it.setMinWidth(USE_PREF_SIZE));
     export
         .disableProperty()
@@ -194,9 +188,12 @@ public final class ScalePane extends VBox {
             Bindings.when(isFailureExperiment)
                 .then(Bindings.isEmpty(lab.massFailures()))
                 .otherwise(Bindings.isEmpty(lab.points())));
-    var actions = new HBox(upTo, maxNodes, clusterSize, start, cancel, progress, export);
-    actions.getStyleClass().add("field");
-    return actions;
+    return FormControls.row("field", upTo, maxNodes, clusterSize, start, cancel, progress, export);
+  }
+
+  private String progressText() {
+    double done = lab.progressProperty().get();
+    return done >= 0 ? TEXTS.get("percent", Math.min(99, Math.round(100 * done))) : "";
   }
 
   private void start() {

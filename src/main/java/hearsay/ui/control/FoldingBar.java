@@ -12,7 +12,7 @@ import javafx.scene.layout.HBox;
 /// A toolbar that moves controls into an overflow menu, in priority order, when space runs out.
 public class FoldingBar extends HBox {
   private final List<Foldable> foldables = new ArrayList<>();
-  private MenuButton more = new MenuButton();
+  private final MenuButton more = new MenuButton("⋯");
 
   /// The controls now in the overflow menu, in toolbar order.
   private List<Foldable> folded = List.of();
@@ -35,23 +35,20 @@ public class FoldingBar extends HBox {
     }
   }
 
-  /// Sets the overflow menu, which must be a child of this toolbar.
-  public void setOverflowMenu(MenuButton menu) {
-    more = menu;
+  /// Prepares the overflow menu and returns it. It must become a child of this toolbar.
+  protected MenuButton overflowMenu(Supplier<String> accessibleText) {
+    more.getStyleClass().add("no-arrow");
+    LocalizedBindings.bind(more.accessibleTextProperty(), accessibleText);
     more.setOnShowing(event -> fillMenu());
+    return more;
   }
 
   /// Allows a control to move into the overflow menu. Controls registered first overflow first.
   ///
-  /// @param isWanted whether the control is currently available
+  /// @param isWanted whether the control is currently available; read at each layout
   public void addFoldable(Node control, Supplier<Boolean> isWanted, Supplier<MenuItem> substitute) {
     foldables.add(new Foldable(control, getChildren().indexOf(control), isWanted, substitute));
     Visibility.set(control, isWanted.get());
-  }
-
-  /// Updates the overflow menu after the set of available controls has changed.
-  public void refold() {
-    requestLayout();
   }
 
   @Override

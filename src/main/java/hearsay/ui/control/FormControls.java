@@ -1,14 +1,19 @@
 package hearsay.ui.control;
 
+import static java.util.Objects.requireNonNull;
+
 import hearsay.ui.draw.TextLines;
 import java.util.function.Supplier;
 import javafx.application.Platform;
+import javafx.beans.Observable;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.control.TextFormatter;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -22,6 +27,19 @@ public final class FormControls {
     return column;
   }
 
+  public static HBox row(String style, Node... parts) {
+    var row = new HBox(parts);
+    row.getStyleClass().add(style);
+    return row;
+  }
+
+  /// Creates an empty region that takes the spare width of a row.
+  public static Region spacer() {
+    var spacer = new Region();
+    HBox.setHgrow(spacer, Priority.ALWAYS);
+    return spacer;
+  }
+
   public static Label label(String text, String style) {
     var label = new Label(text);
     label.setWrapText(true);
@@ -30,18 +48,28 @@ public final class FormControls {
     return label;
   }
 
-  /// Creates a label that wraps its text and is updated when the language changes.
-  public static Label label(Supplier<String> text, String style) {
+  /// Creates a label that wraps its text and is updated when the language or a dependency changes.
+  public static Label label(Supplier<String> text, String style, Observable... dependencies) {
     var label = label("", style);
-    LocalizedBindings.bind(label.textProperty(), text);
+    LocalizedBindings.bind(label.textProperty(), text, dependencies);
     return label;
   }
 
-  public static Button button(Supplier<String> text, String id, Runnable action) {
+  public static Button button(
+      Supplier<String> text, String id, Runnable action, Observable... dependencies) {
     var button = new Button();
-    LocalizedBindings.bind(button.textProperty(), text);
+    LocalizedBindings.bind(button.textProperty(), text, dependencies);
     button.setId(id);
     button.setOnAction(event -> action.run());
+    return button;
+  }
+
+  /// Creates an "×" button, whose name is in its tooltip and is read by screen readers.
+  public static Button closeButton(Supplier<String> name, String id, Runnable action) {
+    var button = button(() -> "×", id, action);
+    button.setMinWidth(Region.USE_PREF_SIZE);
+    Tooltips.install(button, name);
+    LocalizedBindings.bind(button.accessibleTextProperty(), name);
     return button;
   }
 
@@ -69,6 +97,13 @@ public final class FormControls {
               }
             }));
     return area;
+  }
+
+  /// Returns the URL of a bundled style sheet, such as "lesson.css".
+  public static String styleSheet(String name) {
+    var url = FormControls.class.getResource("/hearsay/assets/styles/" + name);
+    return requireNonNull(url, "the style sheet " + name + " is missing from the installation")
+        .toExternalForm();
   }
 
   /// Creates an icon whose shape is defined by a style class.

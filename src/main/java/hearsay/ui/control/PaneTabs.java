@@ -1,7 +1,9 @@
 package hearsay.ui.control;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.value.ObservableValue;
@@ -10,7 +12,6 @@ import javafx.scene.Node;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
-import org.jspecify.annotations.Nullable;
 
 /// A tab container that creates each view on first use and keeps only the selected view in the
 /// scene. JavaFX thread only.
@@ -20,7 +21,7 @@ public final class PaneTabs {
       Supplier<String> name, String id, Supplier<Node> view, ObservableValue<Boolean> isOffered) {}
 
   private final List<Tab> tabs;
-  private final List<@Nullable Node> views = new ArrayList<>();
+  private final Map<Integer, Node> views = new HashMap<>();
   private final List<ToggleButton> buttons = new ArrayList<>();
   private final IntegerProperty selected;
 
@@ -48,7 +49,6 @@ public final class PaneTabs {
     content.getStyleClass().add("pane-content");
     content.setMinSize(0, 0);
     for (var index = 0; index < tabs.size(); index++) {
-      views.add(null);
       var button = button(tabs.get(index), index);
       buttons.add(button);
       header.getChildren().add(button);
@@ -96,19 +96,10 @@ public final class PaneTabs {
       content.getChildren().clear();
       return;
     }
-    var view = view(shown);
+    var view = views.computeIfAbsent(shown, _ -> tabs.get(shown).view().get());
     if (!content.getChildren().equals(List.of(view))) {
       content.getChildren().setAll(view);
       view.applyCss(); // it may be added during layout, after the CSS pass
     }
-  }
-
-  private Node view(int index) {
-    var present = views.get(index);
-    if (present == null) {
-      present = tabs.get(index).view().get();
-      views.set(index, present);
-    }
-    return present;
   }
 }

@@ -4,6 +4,7 @@ import static hearsay.ui.control.FormControls.button;
 import static hearsay.ui.control.FormControls.label;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.FxmlForm;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Tooltips;
@@ -184,8 +185,7 @@ public final class FaultsPane extends VBox {
       name.setLabelFor(text);
       var unit = new Label(field.unit().name());
       unit.getStyleClass().add("unit");
-      var line = new HBox(name, slider, text, unit);
-      line.getStyleClass().add("field");
+      var line = FormControls.row("field", name, slider, text, unit);
       var error = label("", "error");
       bindOrHide(error, field.errorProperty());
       getChildren().addAll(line, error);

@@ -9,6 +9,7 @@ import hearsay.ui.model.lesson.Study;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.Observable;
 import javafx.beans.property.IntegerProperty;
@@ -138,15 +139,10 @@ final class CourseTabs {
 
   private static Pane column(String style, Supplier<List<Node>> rows, Observable... sources) {
     var column = FormControls.column(style);
-    follow(column, () -> fill(column, rows.get()), sources);
-    return column;
-  }
-
-  private static void follow(Pane column, Runnable fill, Observable... sources) {
-    for (var source : sources) {
-      source.addListener(_ -> fill.run());
-    }
+    Runnable fill = () -> fill(column, rows.get());
+    Stream.of(sources).forEach(source -> source.addListener(_ -> fill.run()));
     LocalizedBindings.onLanguageChange(column, fill);
+    return column;
   }
 
   /// A rebuilt row takes over the focus of the row that it replaces.

@@ -6,6 +6,7 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.ui.control.FormControls;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ final class EntriesTable extends GridPane {
 
   EntriesTable() {
     getStyleClass().add("entries-table");
-    getStylesheets().add(LessonPane.stylesheet());
+    getStylesheets().add(FormControls.styleSheet("lesson.css"));
     setMinWidth(0);
   }
 

@@ -1,13 +1,13 @@
 package hearsay.ui.lesson;
 
 import static hearsay.ui.lesson.PageParts.label;
-import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import hearsay.base.text.Texts;
 import hearsay.story.BundledLecture;
 import hearsay.teach.lesson.Page.Task;
 import hearsay.teach.lesson.file.Problem;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.lesson.Lessons;
@@ -38,7 +38,6 @@ import javafx.scene.layout.VBox;
 /// lesson advances. Must be used on the JavaFX application thread.
 public final class LessonPane extends BorderPane {
   private static final Texts TEXTS = Texts.of(LessonPane.class);
-  private static final String SHEET = "/hearsay/assets/styles/lesson.css";
 
   /// The CSS pseudo-class that is active while a what-if scenario is shown.
   private static final PseudoClass WHAT_IF = PseudoClass.getPseudoClass("elsewhere");
@@ -59,7 +58,7 @@ public final class LessonPane extends BorderPane {
   private final Label pageNumber = new Label();
   private final Label review = label("", "lesson-review");
   private final Button restart;
-  private final Button allLessons = new Button();
+  private final Button allLessons;
   private final ScrollPane scrollPane = new ScrollPane();
   private final VBox content = new VBox(scrollPane);
   private final Region course;
@@ -84,15 +83,14 @@ public final class LessonPane extends BorderPane {
     course = CourseTabs.create(lessons, study, files);
     setId("lessonPane");
     getStyleClass().add("lesson-pane");
-    getStylesheets().add(stylesheet());
+    getStylesheets().add(FormControls.styleSheet("lesson.css"));
     title.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(title, Priority.ALWAYS);
     var close = PageParts.button("lessonClose", "✕", lessons::close);
     close.getStyleClass().add("flat");
     restart = PageParts.button("lessonAgain", "↻", lessons.opener()::restart);
     restart.getStyleClass().add("flat");
-    var header = new HBox(title, restart, close);
-    header.getStyleClass().add("lesson-header");
+    var header = FormControls.row("lesson-header", title, restart, close);
     // A skin that is created later would keep the first page alive.
     scrollPane.setSkin(new ScrollPaneSkin(scrollPane));
     scrollPane.setFitToWidth(true);
@@ -103,10 +101,8 @@ public final class LessonPane extends BorderPane {
         .contentProperty()
         .flatMap(Node::layoutBoundsProperty)
         .subscribe(any -> Platform.runLater(this::showOutcome));
-    allLessons.setId("lessonAll");
+    allLessons = FormControls.button(() -> TEXTS.get("all"), "lessonAll", lessons::choose);
     allLessons.getStyleClass().addAll("flat", "link");
-    allLessons.setOnAction(event -> lessons.choose());
-    LocalizedBindings.bind(allLessons.textProperty(), () -> TEXTS.get("all"));
     pageNumber.setId("lessonPage");
     pageNumber.getStyleClass().add("quiet");
     var navigation = new BorderPane(null, null, pageNumber, null, allLessons);
@@ -125,10 +121,6 @@ public final class LessonPane extends BorderPane {
         lessons.viewProperty());
     LocalizedBindings.bind(restart.accessibleTextProperty(), () -> TEXTS.get("again"));
     LocalizedBindings.onLanguageChange(this, showAgain);
-  }
-
-  static String stylesheet() {
-    return requireNonNull(LessonPane.class.getResource(SHEET)).toExternalForm();
   }
 
   void show(View view) {

@@ -42,7 +42,7 @@ public final class NotesPane extends ScrollPane {
     setId("teacherNotes");
     setFitToWidth(true);
     getStyleClass().addAll("lesson-pane", "notes-pane");
-    getStylesheets().add(LessonPane.stylesheet());
+    getStylesheets().add(FormControls.styleSheet("lesson.css"));
     Visibility.whileShown(this, lessons.viewProperty()).subscribe((_, _) -> show());
     Visibility.whileShown(this, lessons.votes().stateProperty()).subscribe((_, _) -> show());
     Visibility.whileShown(this, notes.revealedProperty()).subscribe((_, _) -> show());

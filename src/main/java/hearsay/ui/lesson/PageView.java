@@ -321,8 +321,7 @@ record PageView(Lessons lessons, Study study, View.Playing playing, LessonPane.F
     if (forward.getText().length() > MAX_BUTTON_CHARACTERS) {
       forward.getStyleClass().add("long");
     }
-    var turning = new HBox(back, forward);
-    turning.getStyleClass().add("page-turning");
+    var turning = FormControls.row("page-turning", back, forward);
     var footer = FormControls.column("lesson-footer", turning);
     if (isSummary()) {
       footer.getChildren().addFirst(label(study.describeNext(), "next-thing"));

@@ -83,8 +83,7 @@ record VoteView(
     var text = label(options.get(option), "vote-text");
     HBox.setHgrow(text, Priority.ALWAYS);
     text.setMaxWidth(Double.MAX_VALUE);
-    var line = new HBox(letter, text);
-    line.getStyleClass().add("vote-line");
+    var line = FormControls.row("vote-line", letter, text);
     var box = FormControls.column("vote-option", line);
     if (vote.isOpen()) {
       line.getChildren().add(hands(option));
@@ -139,8 +138,7 @@ record VoteView(
     HBox.setHgrow(track, Priority.ALWAYS);
     var percent = label(TEXTS.get("vote.percent", Math.round(100 * share)), "vote-percent");
     percent.setMinWidth(Region.USE_PREF_SIZE);
-    var line = new HBox(track, percent);
-    line.getStyleClass().add("vote-bar");
+    var line = FormControls.row("vote-bar", track, percent);
     line.setAccessibleText(
         TEXTS.get("vote.round." + (round + 1)) + ": " + votes(tally.votes().get(option)));
     return line;
@@ -151,8 +149,7 @@ record VoteView(
   }
 
   private Region legend() {
-    var legend = new HBox();
-    legend.getStyleClass().add("vote-legend");
+    var legend = FormControls.row("vote-legend");
     for (var round = 0; round < vote.rounds().size(); round++) {
       var sample = new Region();
       sample.getStyleClass().addAll("vote-sample", style(round));

@@ -11,7 +11,7 @@ record CurrentSetup(Appearance appearance, ClusterChoice choice) {
     return new LabSettings.Start(
         appearance.levelPreference().chosen(),
         appearance.stagePreference().chosen(),
-        appearance.chosenDark(),
+        appearance.chosenDarkProperty().get(),
         appearance.projectorProperty().get(),
         size,
         nodes(),

@@ -85,8 +85,6 @@ public final class PracticeHost {
     back.setMinWidth(Region.USE_PREF_SIZE);
     var end = FormControls.button(() -> TEXTS.get("end"), "practice-end", practice::close);
     end.setMinWidth(Region.USE_PREF_SIZE);
-    var row = new HBox(text, back, end);
-    row.getStyleClass().add("practice-banner");
-    return row;
+    return FormControls.row("practice-banner", text, back, end);
   }
 }

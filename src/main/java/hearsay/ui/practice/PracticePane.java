@@ -17,7 +17,6 @@ import hearsay.ui.model.lesson.Study;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.spacetime.ExerciseDiagram;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
 import javafx.scene.AccessibleAttribute;
@@ -72,8 +71,7 @@ public final class PracticePane extends BorderPane {
     this.study = study;
     setId("practice");
     getStyleClass().add("practice");
-    var sheet = PracticePane.class.getResource("/hearsay/assets/styles/practice.css");
-    getStylesheets().add(Objects.requireNonNull(sheet).toExternalForm());
+    getStylesheets().add(FormControls.styleSheet("practice.css"));
     diagram = new ExerciseDiagram(appearance.darkProperty());
     another = button("another", practice::another);
     proceed = FormControls.button(Study::continueText, "practice-continue", study::proceed);
@@ -106,7 +104,6 @@ public final class PracticePane extends BorderPane {
     scene.getStyleClass().addAll("flat", "link");
     scene.setMinWidth(USE_PREF_SIZE);
     HBox.setHgrow(headline, Priority.ALWAYS);
-    headline.setMaxWidth(Double.MAX_VALUE);
     var verdict = FormControls.column("practice-verdict", new HBox(headline, scene), detail);
     HBox.setHgrow(verdict, Priority.ALWAYS);
     onward.setMinWidth(USE_PREF_SIZE);
@@ -153,12 +150,10 @@ public final class PracticePane extends BorderPane {
     topics.setId("practiceTopic");
     difficulties.setId("practiceDifficulty");
     Stream.of(topics, difficulties).forEach(LocalizedBindings::bindAccessibleText);
-    var gap = new Region();
-    HBox.setHgrow(gap, Priority.ALWAYS);
-    var bar = new HBox(button("close", practice::close), firstScreen, topics, difficulties, gap);
-    bar.getChildren().addAll(check, watch, another);
-    bar.getStyleClass().add("practice-bar");
-    return bar;
+    var close = button("close", practice::close);
+    var gap = FormControls.spacer();
+    return FormControls.row(
+        "practice-bar", close, firstScreen, topics, difficulties, gap, check, watch, another);
   }
 
   private static Button button(String key, Runnable action) {

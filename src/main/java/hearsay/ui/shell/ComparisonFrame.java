@@ -2,8 +2,6 @@ package hearsay.ui.shell;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.control.LocalizedBindings;
-import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.ComparisonViewModel;
@@ -232,10 +230,9 @@ final class ComparisonFrame extends Region {
     side.setMinSize(0, 0);
     side.setTop(new EngineBanner(model.engine(), menus));
     otherVerdict = (Region) LabWindow.load("verdict.fxml", LabWindow.statusControllers(model));
-    var end = FormControls.button(() -> "×", "endComparison", first.choice()::askToEndComparison);
-    Tooltips.install(end, () -> TEXTS.get("beside.end"));
-    LocalizedBindings.bind(end.accessibleTextProperty(), () -> TEXTS.get("beside.end"));
-    end.setMinWidth(USE_PREF_SIZE);
+    var end =
+        FormControls.closeButton(
+            () -> TEXTS.get("beside.end"), "endComparison", first.choice()::askToEndComparison);
     otherHeading =
         new ComparisonHeading("twinThere", first, comparison::otherTitle, RaceResult::right, end);
     var column = new VBox(otherHeading, side, otherVerdict);

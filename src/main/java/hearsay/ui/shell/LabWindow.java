@@ -47,6 +47,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.binding.Bindings;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.fxml.FXMLLoader;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -95,7 +96,8 @@ public final class LabWindow {
             viewModel.presentation(),
             viewModel.timeline(),
             viewModel.appearance(),
-            viewModel.momentLinks());
+            viewModel.momentLinks(),
+            new SimpleBooleanProperty(true));
     var graph = new GraphView(viewModel);
     var pictures = new StagePane(viewModel, graph);
     var pen = new TeacherPen();

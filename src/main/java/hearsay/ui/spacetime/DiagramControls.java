@@ -15,7 +15,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.IntegerProperty;
 import javafx.beans.property.SimpleIntegerProperty;
@@ -71,16 +70,16 @@ final class DiagramControls extends FoldingBar {
     legend.setPrefWidth(0);
     HBox.setHgrow(legend, Priority.ALWAYS);
     setAlignment(Pos.CENTER_LEFT);
-    bindText(time, () -> TEXTS.get("time"), () -> TEXTS.get("time.tip"));
-    bindText(all, () -> TEXTS.get("all"), () -> TEXTS.get("all.tip"));
-    bindText(clearHighlight, () -> TEXTS.get("lights_off"), () -> TEXTS.get("lights_off.tip"));
-    bindText(compressIdle, () -> TEXTS.get("cut"), () -> TEXTS.get("cut.tip"));
-    bindText(zoomIn, () -> TEXTS.get("zoom_in"), () -> TEXTS.get("zoom_in.tip"));
-    bindText(hidden, () -> "", () -> TEXTS.get("hidden.tip"));
+    setUp(time, "diagramTime", "time", "time.tip");
+    setUp(all, "diagramAll", "all", "all.tip");
+    setUp(clearHighlight, "diagramLightsOff", "lights_off", "lights_off.tip");
+    setUp(compressIdle, "diagramSilence", "cut", "cut.tip");
+    setUp(zoomIn, "diagramZoomIn", "zoom_in", "zoom_in.tip");
+    setUp(fit, "diagramFit", "fit", "fit.tip");
+    setUp(follow, "diagramFollow", "follow", "follow.tip");
+    setUp(hidden, "diagramHidden", "hidden", "hidden.tip");
     LocalizedBindings.bind(
         hidden.textProperty(), () -> TEXTS.get("hidden", hiddenCount.get()), hiddenCount);
-    bindText(fit, () -> TEXTS.get("fit"), () -> TEXTS.get("fit.tip"));
-    bindText(follow, () -> TEXTS.get("follow"), () -> TEXTS.get("follow.tip"));
     time.setOnAction(_ -> viewModel.setAxis(selectedAxis()));
     compressIdle.setSelected(true);
     compressIdle.setOnAction(time.getOnAction());
@@ -93,26 +92,15 @@ final class DiagramControls extends FoldingBar {
     fit.setOnAction(_ -> viewModel.fit());
     follow.setOnAction(_ -> viewModel.follow());
     clearHighlight.setOnAction(_ -> selectionState.clearHighlight());
-    time.setId("diagramTime");
-    all.setId("diagramAll");
-    fit.setId("diagramFit");
-    follow.setId("diagramFollow");
-    clearHighlight.setId("diagramLightsOff");
-    hidden.setId("diagramHidden");
-    zoomIn.setId("diagramZoomIn");
-    compressIdle.setId("diagramSilence");
     arrange(labelMenu);
     LocalizedBindings.onLanguageChange(legend, () -> updateLegend(legendHighlight));
     refresh(SelectionState.Highlight.NONE);
   }
 
   private void arrange(MenuButton labelMenu) {
-    var more = new MenuButton("⋯");
+    var more = overflowMenu(() -> TEXTS.get("more"));
     more.setId("diagramMore");
-    more.getStyleClass().add("no-arrow");
     more.setMinWidth(USE_PREF_SIZE);
-    LocalizedBindings.bind(more.accessibleTextProperty(), () -> TEXTS.get("more"));
-    setOverflowMenu(more);
     getChildren().addAll(legend, hidden, clearHighlight, zoomIn, follow, fit);
     getChildren().addAll(compressIdle, time, all, labelMenu, more);
     for (var button :
@@ -174,7 +162,7 @@ final class DiagramControls extends FoldingBar {
     var useful = usefulButtons(light);
     if (!useful.equals(offered)) {
       offered = useful;
-      refold();
+      requestLayout();
     }
     if (!light.equals(legendHighlight) || !signs.equals(viewModel.legend())) {
       signs = viewModel.legend();
@@ -265,9 +253,10 @@ final class DiagramControls extends FoldingBar {
     return compressIdle.isSelected() ? Axis.BUSY_TIME : Axis.TIME;
   }
 
-  private static void bindText(ButtonBase button, Supplier<String> text, Supplier<String> tip) {
-    LocalizedBindings.bind(button.textProperty(), text);
-    Tooltips.install(button, tip);
+  private static void setUp(ButtonBase button, String id, String textKey, String tipKey) {
+    button.setId(id);
+    LocalizedBindings.bind(button.textProperty(), () -> TEXTS.get(textKey));
+    Tooltips.install(button, () -> TEXTS.get(tipKey));
     button.setMinWidth(Region.USE_PREF_SIZE);
   }
 

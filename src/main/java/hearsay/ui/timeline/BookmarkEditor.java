@@ -40,11 +40,11 @@ public final class BookmarkEditor extends Region {
     label.setId("noteWords");
     label.setWrapText(true);
     HBox.setHgrow(label, Priority.SOMETIMES);
-    var edit = FormControls.button(() -> TEXTS.get("bookmark.rename"), "editNote", this::edit);
+    var edit =
+        FormControls.button(() -> TEXTS.get("bookmark.rename"), "editNote", timeline::editBookmark);
     edit.getStyleClass().addAll("flat", "link");
     edit.setMinWidth(USE_PREF_SIZE);
-    card = new HBox(icon, label, edit);
-    card.getStyleClass().add("note-card");
+    card = FormControls.row("note-card", icon, label, edit);
     configureField();
     getChildren().addAll(card, field);
     timeline.bookmarkModel().shownProperty().subscribe(this::show);
@@ -72,10 +72,6 @@ public final class BookmarkEditor extends Region {
       label.setText(mark.text());
       requestLayout();
     }
-  }
-
-  private void edit() {
-    timeline.bookmarkModel().beginEdit(timeline.positionProperty().get());
   }
 
   private void edit(long position) {

@@ -17,24 +17,19 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
 /// The menu for adding, visiting, editing and deleting bookmarks. JavaFX thread only.
-final class BookmarkMenu {
+final class BookmarkMenu extends MenuButton {
   private static final Texts TEXTS = Texts.of(BookmarkMenu.class);
 
   private final Timeline timeline;
-  private final MenuButton button = new MenuButton();
 
   BookmarkMenu(Timeline timeline) {
     this.timeline = timeline;
-    button.setId("bookmarks");
-    LocalizedBindings.bind(button.textProperty(), () -> TEXTS.get("bookmarks"));
-    LocalizedBindings.bindAccessibleText(button);
-    Tooltips.install(button, () -> TEXTS.get("bookmarks.tip"));
-    button.getItems().setAll(items());
-    button.setOnShowing(event -> button.getItems().setAll(items()));
-  }
-
-  MenuButton button() {
-    return button;
+    setId("bookmarks");
+    LocalizedBindings.bind(textProperty(), () -> TEXTS.get("bookmarks"));
+    LocalizedBindings.bindAccessibleText(this);
+    Tooltips.install(this, () -> TEXTS.get("bookmarks.tip"));
+    getItems().setAll(items());
+    setOnShowing(event -> getItems().setAll(items()));
   }
 
   Menu asMenu() {
@@ -43,10 +38,7 @@ final class BookmarkMenu {
 
   private List<MenuItem> items() {
     var items = new ArrayList<MenuItem>();
-    items.add(
-        item(
-            TEXTS.get("bookmark.add"),
-            () -> timeline.bookmarkModel().beginEdit(timeline.positionProperty().get())));
+    items.add(item(TEXTS.get("bookmark.add"), timeline::editBookmark));
     if (!timeline.bookmarks().isEmpty()) {
       items.add(new SeparatorMenuItem());
     }

@@ -128,9 +128,6 @@ final class EventFilterBar extends HBox {
   }
 
   void showCount(int events) {
-    var words = TEXTS.get("events", events);
-    if (!words.equals(count.getText())) {
-      count.setText(words);
-    }
+    count.setText(TEXTS.get("events", events));
   }
 }

@@ -16,7 +16,6 @@ import hearsay.ui.model.settings.Appearance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javafx.collections.ListChangeListener;
 import javafx.scene.AccessibleRole;
 import javafx.scene.canvas.Canvas;
@@ -83,8 +82,7 @@ final class Scrubber extends Region {
     addEventHandler(MouseEvent.MOUSE_MOVED, this::hover);
     addEventHandler(MouseEvent.MOUSE_EXITED, event -> hint.setVisible(false));
     addEventHandler(KeyEvent.KEY_PRESSED, this::step);
-    setOnContextMenuRequested(
-        event -> showMenu(event, () -> menuItems.apply(getScene().getWindow())));
+    setOnContextMenuRequested(event -> showMenu(event, menuItems));
     focusedProperty().addListener(changed -> repaint());
     appearance.darkProperty().addListener(changed -> repaint());
     timeline.bookmarks().addListener((ListChangeListener<Bookmark>) changed -> repaint());
@@ -210,16 +208,12 @@ final class Scrubber extends Region {
     }
   }
 
-  private void showMenu(ContextMenuEvent event, Supplier<List<MenuItem>> items) {
+  private void showMenu(ContextMenuEvent event, Function<Window, List<MenuItem>> items) {
     if (!event.isKeyboardTrigger()) {
       seek(event.getX());
     }
-    menu.getItems().setAll(items.get());
-    menu.getItems()
-        .add(
-            item(
-                TEXTS.get("bookmark.add"),
-                () -> timeline.bookmarkModel().beginEdit(timeline.positionProperty().get())));
+    menu.getItems().setAll(items.apply(getScene().getWindow()));
+    menu.getItems().add(item(TEXTS.get("bookmark.add"), timeline::editBookmark));
     menu.show(this, event.getScreenX(), event.getScreenY());
     event.consume();
   }

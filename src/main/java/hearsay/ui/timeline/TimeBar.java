@@ -11,7 +11,6 @@ import hearsay.ui.control.Tooltips;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMoment;
-import java.util.ArrayList;
 import java.util.List;
 import javafx.css.PseudoClass;
 import javafx.scene.control.Button;
@@ -32,7 +31,7 @@ final class TimeBar extends FoldingBar {
   private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
   private static final PseudoClass PAUSED = PseudoClass.getPseudoClass("paused");
   private static final PseudoClass PLAYING = PseudoClass.getPseudoClass("playing");
-  private static final double[] SPEEDS = {0.25, 1, 4, Playback.ONE_BY_ONE};
+  private static final List<Double> SPEEDS = List.of(0.25, 1.0, 4.0, Playback.ONE_BY_ONE);
 
   private final Timeline timeline;
   private final Label clock = new Label();
@@ -62,11 +61,9 @@ final class TimeBar extends FoldingBar {
     configureMenus();
     var gap = new Region();
     HBox.setHgrow(gap, Priority.SOMETIMES);
-    var more = new MenuButton("⋯");
-    more.getStyleClass().addAll("flat", "no-arrow");
-    LocalizedBindings.bind(more.accessibleTextProperty(), () -> TEXTS.get("more"));
-    setOverflowMenu(more);
-    getChildren().addAll(tabs, gap, clock, play, speed, bookmarks.button(), more, liveButton);
+    var more = overflowMenu(() -> TEXTS.get("more"));
+    more.getStyleClass().add("flat");
+    getChildren().addAll(tabs, gap, clock, play, speed, bookmarks, more, liveButton);
     configureOverflow(tabs);
   }
 
@@ -103,21 +100,19 @@ final class TimeBar extends FoldingBar {
   }
 
   private List<MenuItem> speedChoices() {
-    var items = new ArrayList<MenuItem>();
-    for (var choice : SPEEDS) {
-      items.add(item(name(choice), () -> timeline.speedProperty().set(choice)));
-    }
-    return items;
+    return SPEEDS.stream()
+        .map(it -> item(name(it), () -> timeline.speedProperty().set(it)))
+        .toList();
   }
 
   private void configureOverflow(HBox tabs) {
     addFoldable(speed, () -> true, () -> menu(TEXTS.get("speed"), speedChoices()));
-    addFoldable(bookmarks.button(), () -> true, bookmarks::asMenu);
+    addFoldable(bookmarks, () -> true, bookmarks::asMenu);
     addFoldable(clock, () -> true, () -> item(timeAndEvent, () -> {}));
     addFoldable(play, () -> true, () -> item(TEXTS.get("play"), timeline::togglePlaying));
     addFoldable(liveButton, () -> true, () -> item(liveButton.getText(), timeline::backToLive));
     addFoldable(tabs, () -> true, () -> menu(TEXTS.get("more"), tabChoices(tabs)));
-    liveButton.textProperty().addListener(changed -> refold());
+    liveButton.textProperty().addListener(changed -> requestLayout());
   }
 
   private static List<MenuItem> tabChoices(HBox tabs) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Parent;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
@@ -269,7 +270,8 @@ class BackAndNextOnScreenTest {
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),
-                model.momentLinks())
+                model.momentLinks(),
+                new SimpleBooleanProperty(true))
             .open(file));
   }
 

@@ -60,7 +60,7 @@ class SavedSettingsTest {
     var lab = window.viewModel();
 
     assertThat(lab.appearance().scaleProperty().get()).isEqualTo(1);
-    assertThat(lab.appearance().chosenDark()).isNull();
+    assertThat(lab.appearance().chosenDarkProperty().get()).isNull();
     assertThat(lab.panes().bottomProperty().get()).isTrue();
     assertThat(lab.appearance().languageProperty().get()).isEqualTo("de");
     lab.work().refresh();

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector.view;
 
+import hearsay.ui.control.FormControls;
 import hearsay.ui.inspector.InspectorViewModel;
 import hearsay.ui.inspector.content.Inspection;
 import hearsay.ui.inspector.content.Tone;
@@ -14,7 +15,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
@@ -66,11 +66,7 @@ public final class InspectorPane extends StackPane {
     subtitle.setMinHeight(Region.USE_PREF_SIZE);
     state.getStyleClass().addAll("inspector-state", Inspection.NONE.tone().style());
     state.setMinWidth(Region.USE_PREF_SIZE);
-    var gap = new Region();
-    HBox.setHgrow(gap, Priority.ALWAYS);
-    var head = new HBox(title, subtitle, gap, state);
-    head.getStyleClass().add("inspector-head");
-    return head;
+    return FormControls.row("inspector-head", title, subtitle, FormControls.spacer(), state);
   }
 
   private void show(Inspection before, Inspection now) {

@@ -1,5 +1,6 @@
 package hearsay.ui.inspector.view;
 
+import hearsay.ui.control.FormControls;
 import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.SectionColumn;
 import hearsay.ui.inspector.content.Tone;
@@ -7,7 +8,6 @@ import hearsay.ui.model.selection.Selection;
 import java.util.List;
 import java.util.function.Consumer;
 import javafx.scene.Node;
-import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 
 /// A factory for the JavaFX nodes that display inspector rows.
@@ -33,10 +33,8 @@ record RowViews(ByteHighlight marking, Consumer<Selection> select) {
   }
 
   private static Node textRow(String text, Tone tone) {
-    var label = new Label(text);
-    label.getStyleClass().addAll("words", tone.style());
-    label.setWrapText(true);
-    label.setMaxWidth(Double.MAX_VALUE);
+    var label = FormControls.label(text, "words");
+    label.getStyleClass().add(tone.style());
     return label;
   }
 

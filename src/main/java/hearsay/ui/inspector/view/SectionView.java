@@ -2,6 +2,7 @@ package hearsay.ui.inspector.view;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Clipboards;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.inspector.content.Cell;
@@ -9,11 +10,9 @@ import hearsay.ui.inspector.content.Row;
 import hearsay.ui.inspector.content.Section;
 import java.util.Arrays;
 import java.util.List;
-import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 
@@ -24,7 +23,7 @@ final class SectionView extends VBox {
   private final RowViews views;
   private final Label title = new Label();
   private final Button copy = new Button();
-  private final HBox head = new HBox();
+  private final HBox head = FormControls.row("section-head", title, FormControls.spacer(), copy);
   private final VBox rows = new VBox();
   private Section shown = Section.of("", List.of(), List.of());
   private double[] ems = {};
@@ -42,10 +41,6 @@ final class SectionView extends VBox {
         title.textProperty());
     copy.setMinWidth(Region.USE_PREF_SIZE);
     copy.setOnAction(event -> Clipboards.copy(shown.copy()));
-    var gap = new Region();
-    HBox.setHgrow(gap, Priority.ALWAYS);
-    head.getStyleClass().add("section-head");
-    head.getChildren().addAll(title, gap, copy);
     getChildren().addAll(head, rows);
   }
 
@@ -84,13 +79,11 @@ final class SectionView extends VBox {
     var now = widths(section);
     if (!Arrays.equals(now, ems)) {
       ems = now;
-      rows.getChildren().forEach(row -> widen(row, now));
-    }
-  }
-
-  private static void widen(Node row, double[] ems) {
-    if (row instanceof CellsPane cells) {
-      cells.setWidths(ems);
+      for (var row : rows.getChildren()) {
+        if (row instanceof CellsPane cells) {
+          cells.setWidths(now);
+        }
+      }
     }
   }
 

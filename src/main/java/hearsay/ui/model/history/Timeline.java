@@ -207,6 +207,11 @@ public final class Timeline {
     return bookmarkModel;
   }
 
+  /// Begins to edit the bookmark at the displayed position, which need not exist yet.
+  public void editBookmark() {
+    bookmarkModel.beginEdit(position.get());
+  }
+
   /// The cluster's start time in milliseconds since the epoch.
   public long originMillis() {
     return journal().originMillis();

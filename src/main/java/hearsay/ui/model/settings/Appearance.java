@@ -142,11 +142,6 @@ public final class Appearance {
     return accent;
   }
 
-  /// Whether the user chose dark mode; null if the theme follows the operating system.
-  public @Nullable Boolean chosenDark() {
-    return dark.chosen.get();
-  }
-
   /// The user's choice of dark mode; null to follow the operating system.
   public ObjectProperty<@Nullable Boolean> chosenDarkProperty() {
     return dark.chosen;
@@ -211,6 +206,13 @@ public final class Appearance {
   /// The chosen language tag; empty for the system language.
   public ReadOnlyStringProperty languageProperty() {
     return language;
+  }
+
+  /// Returns the tag of the language in use, or an empty one if that follows the system. The
+  /// command line may have overridden the saved language.
+  public String languageInUse() {
+    var isSystem = language.get().isEmpty() && Language.current().equals(Language.ofSystem());
+    return isSystem ? "" : Language.current().toLanguageTag();
   }
 
   /// Switches to a supported language, or to the system language if the tag is empty.

@@ -2,7 +2,6 @@ package hearsay.ui.shell.dialog;
 
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.StartChoice;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
@@ -88,28 +87,30 @@ public final class Dialogs {
   }
 
   private Stage create(String titleKey, Node content) {
-    var window = new Stage();
-    var close = FormControls.button(() -> TEXTS.get("close"), "closeDialog", window::close);
-    var body = FormControls.column("dialog-body", content, close);
+    var body = FormControls.column("dialog-body", content);
     body.setAlignment(Pos.TOP_RIGHT);
     VBox.setVgrow(content, Priority.ALWAYS);
-    var root = new StackPane(body);
-    root.getStyleClass().add("lab");
-    var scene = new Scene(root);
-    LabTheme.apply(scene, appearance);
-    scene.addEventFilter(
-        KeyEvent.KEY_PRESSED,
-        key -> {
-          if (key.getCode() == KeyCode.ESCAPE) {
-            window.close();
-          }
-        });
-    window.setScene(scene);
-    window.initOwner(owner);
-    window.getIcons().setAll(owner.getIcons());
-    LocalizedBindings.bind(window.titleProperty(), () -> TEXTS.get(titleKey));
+    var window =
+        LabTheme.window(new Scene(new StackPane(body)), appearance, () -> TEXTS.get(titleKey));
+    body.getChildren()
+        .add(FormControls.button(() -> TEXTS.get("close"), "closeDialog", window::close));
+    makeDialog(window, owner);
     // Translations differ in length.
     appearance.languageProperty().subscribe((_, _) -> Platform.runLater(window::sizeToScene));
     return window;
+  }
+
+  /// Gives a window its owner, and makes Esc close it even if the focused control consumes Esc.
+  public static void makeDialog(Stage window, Stage owner) {
+    window.initOwner(owner);
+    window
+        .getScene()
+        .addEventFilter(
+            KeyEvent.KEY_PRESSED,
+            key -> {
+              if (key.getCode() == KeyCode.ESCAPE) {
+                window.close();
+              }
+            });
   }
 }

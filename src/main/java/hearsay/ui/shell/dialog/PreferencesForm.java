@@ -47,7 +47,7 @@ final class PreferencesForm extends GridPane {
     bindOverride(theme, appearance.chosenDarkProperty());
     // Unlike the toolbar's theme button, a choice made here also applies to later launches.
     var saved = start.chosenProperty();
-    onChoice(theme, _ -> saved.set(saved.get().withDark(appearance.chosenDark())));
+    onChoice(theme, _ -> saved.set(saved.get().withDark(appearance.chosenDarkProperty().get())));
     bindOverride(motion, appearance.chosenReducedMotionProperty());
     bindLanguage(appearance);
     smallerText.setOnAction(_ -> appearance.zoomOut());
@@ -71,13 +71,7 @@ final class PreferencesForm extends GridPane {
       button.setToggleGroup(language);
       languages.getChildren().add(button);
     }
-    appearance
-        .languageProperty()
-        .subscribe(tag -> {
-          // The command line may have overridden the saved language.
-          var isSystem = tag.isEmpty() && Language.current().equals(Language.ofSystem());
-          select(language, isSystem ? "" : Language.current().toLanguageTag());
-        });
+    appearance.languageProperty().subscribe(_ -> select(language, appearance.languageInUse()));
     onChoice(language, appearance::setLanguage);
   }
 

@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.FlowPane;
@@ -161,15 +160,14 @@ final class GossipControls extends VBox {
             "gossipFanout", upTo(GossipMode.MAX_FANOUT), it -> it.mode.fanout(), this::setFanout);
     var stop = numberMenu("gossipStop", STOPS, it -> it.mode.stopAfter(), this::setStopAfter);
     var nodes = numberMenu("gossipNodes", NODE_COUNTS, Settings::nodes, lab.choice()::askForNodes);
-    var update = new Button();
-    update.setId("gossipUpdate");
+    var update =
+        FormControls.button(
+            () -> settings.get().names.in(TEXTS.get("gossipUpdate", settings.get().origin)),
+            "gossipUpdate",
+            () -> lab.operations().operate(settings.get().origin, 1),
+            settings);
     update.getStyleClass().add("accent");
     update.setMnemonicParsing(false); // a name may contain an underscore
-    update.setOnAction(_ -> lab.operations().operate(settings.get().origin, 1));
-    LocalizedBindings.bind(
-        update.textProperty(),
-        () -> settings.get().names.in(TEXTS.get("gossipUpdate", settings.get().origin)),
-        settings);
     lockable.putAll(Map.of(update, Control.PLUS_MINUS, nodes, Control.EVERYTHING));
     stop.disableProperty().bind(settings.map(it -> it.mode.style() != GossipStyle.PUSH));
     Stream.of(fanout, stop, nodes, update)

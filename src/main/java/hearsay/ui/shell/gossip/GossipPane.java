@@ -1,14 +1,10 @@
 package hearsay.ui.shell.gossip;
 
-import static java.util.Objects.requireNonNull;
-
 import hearsay.base.text.Texts;
 import hearsay.journal.snapshot.GossipRounds;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.chart.SpreadChart;
 import hearsay.ui.control.FormControls;
-import hearsay.ui.control.LocalizedBindings;
-import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.model.LabViewModel;
@@ -28,7 +24,6 @@ import javafx.scene.layout.VBox;
 /// settings, it has only the curves. JavaFX thread only.
 public final class GossipPane extends StackPane {
   private static final Texts TEXTS = Texts.of(GossipPane.class);
-  private static final String SHEET = "/hearsay/assets/styles/gossip.css";
 
   /// The widths, in ems, that the panel needs with all its controls, and for the chart alone. The
   /// text of a narrower panel shrinks.
@@ -50,7 +45,7 @@ public final class GossipPane extends StackPane {
     controls = new GossipControls(lab);
     setId("gossipPane");
     getStyleClass().addAll("right-pane", "gossip");
-    getStylesheets().add(requireNonNull(GossipPane.class.getResource(SHEET)).toExternalForm());
+    getStylesheets().add(FormControls.styleSheet("gossip.css"));
     VBox.setVgrow(chart, Priority.ALWAYS);
     var column =
         FormControls.column(
@@ -60,11 +55,9 @@ public final class GossipPane extends StackPane {
     scroll.setFitToWidth(true);
     scroll.setFitToHeight(true);
     var close =
-        FormControls.button(
-            () -> "×", "closeGossip", () -> lab.panes().gossipProperty().set(false));
+        FormControls.closeButton(
+            () -> TEXTS.get("close"), "closeGossip", () -> lab.panes().gossipProperty().set(false));
     close.getStyleClass().add("flat");
-    Tooltips.install(close, () -> TEXTS.get("close"));
-    LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("close"));
     setAlignment(close, Pos.TOP_RIGHT);
     getChildren().addAll(scroll, close);
     lab.pulses().add(this::isVisible, _ -> refresh());

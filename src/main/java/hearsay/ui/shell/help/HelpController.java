@@ -1,7 +1,10 @@
 package hearsay.ui.shell.help;
 
+import static hearsay.ui.graph.style.Styles.styled;
+
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.legend.GraphSymbol;
@@ -85,6 +88,8 @@ public final class HelpController {
         () -> message.get().isEmpty() ? TEXTS.get("change.offer") : message.get(),
         message);
     LocalizedBindings.bind(reset.textProperty(), () -> TEXTS.get("change.reset"));
+    reset.setOnAction(_ -> panels.keyRebinder().reset());
+    close.setOnAction(_ -> panels.helpShownProperty().set(false));
     LocalizedBindings.onLanguageChange(root, this::rebuild);
     sheet.accessibleTextProperty().bind(title.textProperty());
     root.visibleProperty()
@@ -149,20 +154,15 @@ public final class HelpController {
   private static HBox legendRow(GraphSymbol sign, double text, boolean isDark, double scale) {
     var label = new Label(sign.meaning());
     label.setWrapText(true);
-    var row = new HBox(sign.sample(text, isDark, scale), label);
-    row.getStyleClass().add("help-sign");
-    return row;
+    return FormControls.row("help-sign", sign.sample(text, isDark, scale), label);
   }
 
   private VBox column(List<KeyHelp> groups, String query) {
-    var column = new VBox();
-    column.getStyleClass().add("help-column");
+    var column = FormControls.column("help-column");
     for (var group : groups) {
       var lines = group.filter(query).lines();
       if (!lines.isEmpty()) {
-        var heading = new Label(group.title());
-        heading.getStyleClass().add("help-group");
-        column.getChildren().add(heading);
+        column.getChildren().add(styled(new Label(group.title()), "help-group"));
         lines.forEach(line -> column.getChildren().add(row(line)));
       }
     }
@@ -181,9 +181,7 @@ public final class HelpController {
     meaning.setWrapText(true);
     meaning.setMaxWidth(Double.MAX_VALUE);
     HBox.setHgrow(meaning, Priority.ALWAYS);
-    var row = new HBox(meaning, key);
-    row.getStyleClass().add("help-row");
-    return row;
+    return FormControls.row("help-row", meaning, key);
   }
 
   private void makeRebindable(Button key, KeyCommand command) {
@@ -193,15 +191,5 @@ public final class HelpController {
     key.setOnAction(event -> panels.keyRebinder().choose(command));
     Visibility.whileShown(key, panels.keyRebinder().chosenProperty())
         .subscribe(chosen -> key.pseudoClassStateChanged(CHOSEN, chosen == command));
-  }
-
-  @FXML
-  private void reset() {
-    panels.keyRebinder().reset();
-  }
-
-  @FXML
-  private void close() {
-    panels.helpShownProperty().set(false);
   }
 }

@@ -3,7 +3,7 @@ package hearsay.ui.shell.keys;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.shell.help.CommandPalette;
 import hearsay.ui.shell.help.Overlays;
-import java.util.stream.Stream;
+import java.util.Set;
 import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.Scene;
@@ -18,16 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// A guard that moves the keyboard focus back to the graph. When a clicked button becomes disabled,
 /// JavaFX focuses the next button. Without this guard, pressing Enter after clicking "Heal all"
 /// could activate "Start over". It also keeps the keys away from whatever an overlay covers.
-public final class FocusGuard {
-  private final Scene scene;
-  private final Node graph;
-  private final Overlays overlays;
-
-  private FocusGuard(Scene scene, Node graph, Overlays overlays) {
-    this.overlays = overlays;
-    this.scene = scene;
-    this.graph = graph;
-  }
+public record FocusGuard(Scene scene, Node graph, Overlays overlays) {
 
   public static void install(Scene scene, Node graph, Overlays overlays) {
     var home = new FocusGuard(scene, graph, overlays);
@@ -111,11 +102,14 @@ public final class FocusGuard {
   /// Whether the node is in the lesson pane, practice or the side picker, which manage their own
   /// focus.
   private static boolean managesOwnFocus(Node node) {
-    return Stream.iterate(node, each -> each != null, Node::getParent)
-        .anyMatch(each ->
-            each.getStyleClass().contains("lesson-pane")
-                || each.getStyleClass().contains("practice")
-                || each.getStyleClass().contains("side-picker"));
+    return isWithin(node, Set.of("lesson-pane", "practice", "side-picker"));
+  }
+
+  /// Whether the node or one of its ancestors has one of the style classes.
+  static boolean isWithin(@Nullable Node node, Set<String> styleClasses) {
+    return node != null
+        && (node.getStyleClass().stream().anyMatch(styleClasses::contains)
+            || isWithin(node.getParent(), styleClasses));
   }
 
   static boolean isWithin(@Nullable Node node, Node container) {

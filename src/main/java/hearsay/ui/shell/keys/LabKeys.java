@@ -568,12 +568,7 @@ public final class LabKeys {
 
   /// Whether the node is in a pane or divider that handles arrow keys itself.
   private static boolean isInPane(@Nullable Node node) {
-    return node != null
-        && (node.getStyleClass().contains("right-pane")
-            || node.getStyleClass().contains("lesson-pane")
-            || node.getStyleClass().contains("timeline")
-            || node.getStyleClass().contains("space-time")
-            || node.getStyleClass().contains("pane-divider")
-            || isInPane(node.getParent()));
+    return FocusGuard.isWithin(
+        node, Set.of("right-pane", "lesson-pane", "timeline", "space-time", "pane-divider"));
   }
 }

@@ -217,23 +217,22 @@ public record ClusterMenus(LabViewModel lab, Stage stage, ScaleWindow scale, Fil
   }
 
   List<MenuEntry> consistencyLevels() {
-    return new ConsistencyMenu(lab.choice()).entries();
+    var choice = lab.choice().consistency();
+    int replicas = lab.choice().shape().nodesProperty().get();
+    return new ConsistencyMenu(choice, choice.current(), replicas).entries();
   }
 
-  List<MenuEntry> orders() {
-    if (isSetupHidden()) {
-      return List.of();
-    }
-    var choice = lab.choice();
-    var entries = new ArrayList<MenuEntry>();
-    for (var order : DeliveryOrder.values()) {
-      entries.add(
-          Action.of("order." + order.keyword(), () -> choice.askFor(order.rule()))
-              .withText(() -> TEXTS.get("order." + order.keyword(), ClusterChoice.name(order)))
-              .checkedIf(() -> order.rule() == choice.ruleProperty().get()));
-    }
+  List<Action> orders() {
+    return isSetupHidden()
+        ? List.of()
+        : Stream.of(DeliveryOrder.values()).map(this::orderEntry).toList();
+  }
 
-    return List.copyOf(entries);
+  private Action orderEntry(DeliveryOrder order) {
+    var key = "order." + order.keyword();
+    return Action.of(key, () -> lab.choice().askFor(order.rule()))
+        .withText(() -> TEXTS.get(key, ClusterChoice.name(order)))
+        .checkedIf(() -> order.rule() == lab.choice().ruleProperty().get());
   }
 
   boolean showsBug() {

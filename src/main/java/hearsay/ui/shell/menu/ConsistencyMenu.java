@@ -6,30 +6,21 @@ import hearsay.base.text.Texts;
 import hearsay.engine.node.quorum.ConsistencyLevel;
 import hearsay.journal.event.Consistency;
 import hearsay.ui.model.format.ConsistencyText;
-import hearsay.ui.model.setup.ClusterChoice;
+import hearsay.ui.model.setup.ConsistencyChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
 import hearsay.ui.shell.action.MenuEntry;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// The actions that choose the consistency level, built for the cluster's current level and size.
-final class ConsistencyMenu {
+record ConsistencyMenu(ConsistencyChoice choice, Consistency current, int replicas) {
   private static final Texts TEXTS = Texts.of(ConsistencyMenu.class);
 
   /// The largest quorum that is listed as a number, so that the menu fits on screen.
   private static final int MAX_LISTED = 10;
-
-  private final ClusterChoice choice;
-  private final Consistency current;
-  private final int replicas;
-
-  ConsistencyMenu(ClusterChoice choice) {
-    this.choice = choice;
-    current = choice.consistency().current();
-    replicas = choice.shape().nodesProperty().get();
-  }
 
   List<MenuEntry> entries() {
     return List.of(
@@ -46,8 +37,7 @@ final class ConsistencyMenu {
             List.of(
                 ConsistencyLevel.MAJORITY, ConsistencyLevel.ALL, ConsistencyLevel.LINEARIZABLE)),
         // A disabled item would be too faint to read. Choosing this one repeats it as a caption.
-        Action.named(
-            ConsistencyText.overlap(current, replicas), () -> choice.consistency().set(current)));
+        Action.named(ConsistencyText.overlap(current, replicas), () -> choice.set(current)));
   }
 
   private Action preset(String key, Consistency consistency) {
@@ -56,21 +46,17 @@ final class ConsistencyMenu {
 
   private ActionGroup levels(
       String key, Function<ConsistencyLevel, Consistency> change, List<ConsistencyLevel> named) {
-    var levels = new ArrayList<ConsistencyLevel>();
-    for (var count = 1; count <= Math.min(replicas, MAX_LISTED); count++) {
-      levels.add(ConsistencyLevel.of(count));
-    }
-    levels.addAll(named);
-    return ActionGroup.dynamic(
-        key,
-        () ->
-            levels.stream()
-                .map(level -> action(ConsistencyText.name(level), change.apply(level)))
-                .toList());
+    var counts =
+        IntStream.rangeClosed(1, Math.min(replicas, MAX_LISTED)).mapToObj(ConsistencyLevel::of);
+    var actions =
+        Stream.concat(counts, named.stream())
+            .map(level -> action(ConsistencyText.name(level), change.apply(level)))
+            .toList();
+    return ActionGroup.dynamic(key, () -> actions);
   }
 
   private Action action(String text, Consistency consistency) {
-    return Action.named(text, () -> choice.consistency().set(consistency))
+    return Action.named(text, () -> choice.set(consistency))
         .checkedIf(() -> consistency.equals(current));
   }
 }

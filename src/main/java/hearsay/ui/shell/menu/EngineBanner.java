@@ -6,6 +6,7 @@ import static hearsay.ui.control.MenuItems.menu;
 
 import hearsay.base.text.Texts;
 import hearsay.cluster.settings.EngineOption;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.model.setup.EngineChoice;
@@ -17,8 +18,6 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 
 /// A banner that describes a third-party replication engine and offers its settings. The banner is
 /// hidden while the built-in engine is in use.
@@ -37,8 +36,6 @@ public final class EngineBanner extends HBox {
     label.getStyleClass().add("quiet");
     label.setMinWidth(0);
     label.setWrapText(true);
-    var gap = new Region();
-    setHgrow(gap, Priority.ALWAYS);
     tune.setId("engineSettings");
     LocalizedBindings.bind(tune.textProperty(), () -> TEXTS.get("engine.settings"));
     tune.getStyleClass().add("flat");
@@ -47,7 +44,7 @@ public final class EngineBanner extends HBox {
     tune.getItems().add(new MenuItem()); // an empty menu would not open
     getStyleClass().add("engine-line");
     setAlignment(Pos.CENTER_LEFT);
-    getChildren().addAll(label, gap, tune);
+    getChildren().addAll(label, FormControls.spacer(), tune);
     LocalizedBindings.bind(label.textProperty(), engine::text, engine.abilitiesProperty());
     label.textProperty().subscribe(text -> Visibility.set(this, !text.isEmpty()));
   }

@@ -38,7 +38,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.property.BooleanProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuItem;
 import javafx.scene.input.KeyCode;
@@ -50,42 +49,19 @@ import javafx.stage.WindowEvent;
 import org.jspecify.annotations.Nullable;
 
 /// The File menu, its dialogs and the handling of dropped files. JavaFX thread only.
-public final class FileMenu {
+///
+/// @param includeCaption whether exported pictures have a caption
+public record FileMenu(
+    Recordings recordings,
+    StoryFiles stories,
+    Lessons lessons,
+    ProgressFiles progressFiles,
+    ShownPresentation presentation,
+    Timeline timeline,
+    Appearance appearance,
+    MomentLinks links,
+    BooleanProperty includeCaption) {
   private static final Texts TEXTS = Texts.of(FileMenu.class);
-
-  private final Recordings recordings;
-  private final StoryFiles stories;
-  private final Lessons lessons;
-  private final ProgressFiles progressFiles;
-  private final ShownPresentation presentation;
-  private final Timeline timeline;
-  private final Appearance appearance;
-  private final MomentLinks links;
-
-  private final BooleanProperty includeCaption = new SimpleBooleanProperty(true);
-
-  public FileMenu(
-      Recordings recordings,
-      StoryFiles stories,
-      Lessons lessons,
-      ProgressFiles progressFiles,
-      ShownPresentation presentation,
-      Timeline timeline,
-      Appearance appearance,
-      MomentLinks links) {
-    this.recordings = recordings;
-    this.stories = stories;
-    this.lessons = lessons;
-    this.progressFiles = progressFiles;
-    this.presentation = presentation;
-    this.timeline = timeline;
-    this.appearance = appearance;
-    this.links = links;
-  }
-
-  BooleanProperty includeCaption() {
-    return includeCaption;
-  }
 
   /// Whether exports that show more than the window are allowed. They would reveal the answer to a
   /// lesson's open question.

@@ -15,6 +15,7 @@ import hearsay.ui.model.format.PaceScale;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.selection.Selection;
 import hearsay.ui.model.settings.KeyCommand;
+import hearsay.ui.model.settings.PaneChoice;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.shell.action.Action;
 import hearsay.ui.shell.action.ActionGroup;
@@ -47,7 +48,7 @@ record NetworkMenu(
     var links = lab.links();
     var otherHasCuts = lab.comparison().somethingToHeal();
     var partitions = cluster.allows(Control.PARTITION);
-    var faultsTab = panes.rightTab("network.faults", PaneActions.FAULTS_TAB);
+    var faultsTab = panes.rightTab("network.faults", PaneChoice.FAULTS_TAB);
     return ActionGroup.of(
         "menu.network",
         Action.of("partition.choose", this::togglePartitionPanel).enabledIf(partitions),

@@ -13,7 +13,6 @@ import javafx.stage.Stage;
 
 /// The actions for the panes and the history. An action that needs a pane raises the detail level.
 record PaneActions(LabViewModel lab, Stage stage) {
-  static final int FAULTS_TAB = 1;
 
   ActionGroup panes() {
     var panes = lab.panes();
@@ -57,7 +56,7 @@ record PaneActions(LabViewModel lab, Stage stage) {
         withPanes(() -> {
           lab.panes().bottomProperty().set(true);
           layOut();
-          lab.timeline().bookmarkModel().beginEdit(lab.timeline().positionProperty().get());
+          lab.timeline().editBookmark();
         }));
   }
 

@@ -12,7 +12,7 @@ import hearsay.ui.model.pulse.PulseListeners;
 import hearsay.ui.model.recording.Recordings;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings;
-import hearsay.ui.shell.theme.AppIcon;
+import hearsay.ui.shell.dialog.Dialogs;
 import hearsay.ui.shell.theme.LabTheme;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,8 +20,6 @@ import java.util.function.Supplier;
 import javafx.scene.Scene;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
@@ -66,26 +64,13 @@ public final class ScaleWindow {
     var export = new MenuButton();
     LocalizedBindings.bind(export.textProperty(), () -> TEXTS.get("scale.export"));
     var pane = new ScalePane(scale, appearance, export);
-    var opened = new Stage();
+    var scene = new Scene(new StackPane(pane), WIDTH, HEIGHT);
+    var opened = LabTheme.window(scene, appearance, () -> TEXTS.get("scale.title"));
+    Dialogs.makeDialog(opened, main);
     LocalizedBindings.onLanguageChange(
         export, () -> export.getItems().setAll(exports(opened, pane)));
-    var scene = new Scene(new StackPane(pane), WIDTH, HEIGHT);
-    scene.getRoot().getStyleClass().add("lab");
-    LabTheme.apply(scene, appearance);
-    // Use a filter, because the choice box consumes Esc.
-    scene.addEventFilter(
-        KeyEvent.KEY_PRESSED,
-        key -> {
-          if (key.getCode() == KeyCode.ESCAPE) {
-            opened.close();
-          }
-        });
-    opened.setScene(scene);
     opened.setMinWidth(LabSettings.MIN_WIDTH);
     opened.setMinHeight(LabSettings.MIN_HEIGHT);
-    LocalizedBindings.bind(opened.titleProperty(), () -> TEXTS.get("scale.title"));
-    opened.getIcons().setAll(AppIcon.sizes());
-    opened.initOwner(main);
     opened.setOnHidden(event -> {
       scale.cancel();
       stage = null;

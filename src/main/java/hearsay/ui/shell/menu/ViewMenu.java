@@ -101,12 +101,8 @@ record ViewMenu(
   /// Lists each language by its native name, so that users can always recognize their own.
   private List<Action> languages() {
     var tags = Stream.concat(Stream.of(""), Language.ALL.stream().map(Locale::toLanguageTag));
-    // The command line may have overridden the saved language.
-    var isSystem =
-        appearance.languageProperty().get().isEmpty()
-            && Language.current().equals(Language.ofSystem());
-    var spoken = isSystem ? "" : Language.current().toLanguageTag();
-    return Action.choices(tags.toList(), spoken, ViewMenu::language, appearance::setLanguage);
+    return Action.choices(
+        tags.toList(), appearance.languageInUse(), ViewMenu::language, appearance::setLanguage);
   }
 
   private static String language(String tag) {

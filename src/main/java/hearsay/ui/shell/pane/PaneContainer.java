@@ -11,9 +11,7 @@ import java.util.function.DoubleConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import javafx.beans.binding.BooleanExpression;
-import javafx.beans.property.BooleanProperty;
 import javafx.beans.property.DoubleProperty;
-import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Insets;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleRole;
@@ -33,16 +31,26 @@ final class PaneContainer extends Region {
 
   private static final double KEY_STEP = 16;
 
-  private final BooleanProperty compared = new SimpleBooleanProperty();
-  private final BooleanProperty projector = new SimpleBooleanProperty();
-  private final BooleanProperty predicting = new SimpleBooleanProperty();
-  private final BooleanProperty presenting = new SimpleBooleanProperty();
   private final Region center;
   private final PaneChoice choice;
+  private final StageState stage;
   private final BooleanExpression isAllowed;
   private @Nullable Sides sides;
   private @Nullable Region gossip;
   private double zoom = 1;
+
+  /// What the stage shows, as far as that affects the panes.
+  ///
+  /// @param compared whether the graphs of two clusters stand side by side
+  /// @param predicting whether a lesson or a story awaits a prediction. The bottom pane is then
+  ///   hidden, because its charts and events would reveal the answer.
+  /// @param presenting whether a story is presented. A hidden bottom pane then keeps its room, so
+  ///   that no card moves.
+  record StageState(
+      BooleanExpression compared,
+      BooleanExpression projector,
+      BooleanExpression predicting,
+      BooleanExpression presenting) {}
 
   private record Sides(Region right, Region bottom, Region rightDivider, Region bottomDivider) {}
 
@@ -52,8 +60,10 @@ final class PaneContainer extends Region {
       Supplier<Region> right,
       Supplier<Region> bottom,
       Supplier<Region> gossipPanel,
-      PaneChoice choice) {
+      PaneChoice choice,
+      StageState stage) {
     this.center = center;
+    this.stage = stage;
     this.choice = choice;
     isAllowed = choice.allowed();
     setId("paneFrame");
@@ -66,10 +76,10 @@ final class PaneContainer extends Region {
             choice.bottomHeightProperty(),
             choice.bottomTabProperty(),
             choice.gossipProperty(),
-            compared,
-            projector,
-            predicting,
-            presenting,
+            stage.compared,
+            stage.projector,
+            stage.predicting,
+            stage.presenting,
             isAllowed)) {
       dependency.addListener((_, _, _) -> requestLayout());
     }
@@ -111,26 +121,6 @@ final class PaneContainer extends Region {
   void fit(double textSize) {
     zoom = textSize / Appearance.DESK_TEXT;
     requestLayout();
-  }
-
-  /// Whether the centre area shows the graphs of two clusters side by side.
-  BooleanProperty comparedProperty() {
-    return compared;
-  }
-
-  BooleanProperty projectorProperty() {
-    return projector;
-  }
-
-  /// Whether a lesson or a story awaits a prediction. The bottom pane is then hidden, because its
-  /// charts and events would reveal the answer.
-  BooleanProperty predictingProperty() {
-    return predicting;
-  }
-
-  /// Whether a story is presented. A hidden bottom pane then keeps its room, so that no card moves.
-  BooleanProperty presentingProperty() {
-    return presenting;
   }
 
   private Region divider(Orientation orientation, DoubleConsumer resize, DoubleSupplier size) {
@@ -194,15 +184,17 @@ final class PaneContainer extends Region {
   }
 
   private double gossipWidth(double available) {
-    return choice.gossipProperty().get() ? PaneSizes.gossip(available, compared.get(), zoom) : 0;
+    return choice.gossipProperty().get()
+        ? PaneSizes.gossip(available, stage.compared.get(), zoom)
+        : 0;
   }
 
   /// Returns the width that the stage and the Gossip panel need beyond that of one graph of
   /// ordinary size.
   private double reservedWidth() {
     var reserved =
-        (compared.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
-            + (projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
+        (stage.compared.get() ? PaneSizes.SECOND_GRAPH_WIDTH : 0)
+            + (stage.projector.get() ? PaneSizes.PROJECTOR_GRAPH_WIDTH : 0);
     var lessonWidth = getScene() == null ? 0 : getScene().getWidth() - getWidth();
     return gossipWidth(getWidth())
         + Math.max(reserved * zoom, PaneSizes.extraWidthBeside(lessonWidth, zoom));
@@ -211,7 +203,7 @@ final class PaneContainer extends Region {
   private void layout(Sides sides) {
     var hasRight = isAllowed.get() && choice.rightVisible().get();
     var wantsBottom = isAllowed.get() && choice.bottomProperty().get();
-    var hasBottom = wantsBottom && !predicting.get();
+    var hasBottom = wantsBottom && !stage.predicting.get();
     var hasTab = choice.bottomTabProperty().get() != LabSettings.Panes.NO_TAB;
     place(sides.right(), sides.rightDivider(), hasRight);
     place(sides.bottom(), sides.bottomDivider(), hasBottom);
@@ -223,7 +215,7 @@ final class PaneContainer extends Region {
             ? PaneSizes.bottom(getHeight(), choice.bottomHeightProperty().get(), zoom)
             : sides.bottom().minHeight(getWidth());
     var width = getWidth() - (hasRight ? right : 0);
-    var height = getHeight() - (hasBottom || (wantsBottom && presenting.get()) ? bottom : 0);
+    var height = getHeight() - (hasBottom || (wantsBottom && stage.presenting.get()) ? bottom : 0);
     layoutCenter(width, height);
     sides.right().resizeRelocate(width, 0, right, height);
     sides.rightDivider().resizeRelocate(width - DIVIDER_WIDTH / 2, 0, DIVIDER_WIDTH, height);

@@ -8,7 +8,6 @@ import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.PaneTabs;
 import hearsay.ui.control.PaneTabs.Tab;
-import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.faults.FaultsPane;
 import hearsay.ui.faults.FaultsViewModel;
@@ -35,17 +34,17 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
   private static final Texts TEXTS = Texts.of(PaneFactory.class);
 
   public Region around(Region middle) {
+    var comparison = model.comparison();
+    var stage =
+        new PaneContainer.StageState(
+            comparison.shownProperty().isNotNull().and(comparison.visibleProperty()),
+            model.appearance().projectorProperty(),
+            model.presentation().hiding(Concealed.CONCLUSIONS),
+            model.presentation().pressShown());
     var frame =
         new PaneContainer(
-            middle, this::right, this::bottom, () -> new GossipPane(model), model.panes());
+            middle, this::right, this::bottom, () -> new GossipPane(model), model.panes(), stage);
     model.appearance().textSize().subscribe(size -> frame.fit(size.doubleValue()));
-    var comparison = model.comparison();
-    frame
-        .comparedProperty()
-        .bind(comparison.shownProperty().isNotNull().and(comparison.visibleProperty()));
-    frame.projectorProperty().bind(model.appearance().projectorProperty());
-    frame.predictingProperty().bind(model.presentation().hiding(Concealed.CONCLUSIONS));
-    frame.presentingProperty().bind(model.presentation().pressShown());
     return frame;
   }
 
@@ -61,23 +60,16 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     var appearance = model.appearance();
     return PaneTabs.closable(
         List.of(
+            tab("values", () -> new ValuesChart(pulses, timeline, appearance, selection)),
+            tab("traffic", () -> new TrafficChart(pulses, timeline, appearance, selection)),
             tab(
-                () -> TEXTS.get("tab.values"),
-                "values",
-                () -> new ValuesChart(pulses, timeline, appearance, selection)),
-            tab(
-                () -> TEXTS.get("tab.traffic"),
-                "traffic",
-                () -> new TrafficChart(pulses, timeline, appearance, selection)),
-            tab(
-                () -> TEXTS.get("tab.events"),
                 "events",
                 () -> new EventList(timeline, selection, appearance, model.panes(), pulses))),
         model.panes().bottomTabProperty());
   }
 
-  private static Tab tab(Supplier<String> name, String id, Supplier<Node> view) {
-    return new Tab(name, id, view, new SimpleBooleanProperty(true));
+  private static Tab tab(String id, Supplier<Node> view) {
+    return new Tab(() -> TEXTS.get("tab." + id), id, view, new SimpleBooleanProperty(true));
   }
 
   private static Region inspector(LabViewModel side) {
@@ -96,7 +88,6 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
         PaneTabs.of(
             List.of(
                 tab(
-                    () -> TEXTS.get("tab.inspector"),
                     "inspector",
                     () -> new SelectedClusterPane(model, "inspectedSide", PaneFactory::inspector)),
                 new Tab(
@@ -114,8 +105,10 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     LocalizedBindings.bind(placeholder.textProperty(), () -> TEXTS.get("pane.hidden"));
     Visibility.bind(placeholder, isPredicting);
     HBox.setHgrow(header, Priority.ALWAYS);
-    var top = new HBox(header, closeButton());
-    top.getStyleClass().add("pane-head");
+    var close =
+        FormControls.closeButton(
+            () -> TEXTS.get("pane.close"), "closeInspector", model.inspector()::close);
+    var top = FormControls.row("pane-head", header, close);
     var pane = new VBox(top, placeholder, tabs.content());
     VBox.setVgrow(tabs.content(), Priority.ALWAYS);
     pane.setId("rightPane");
@@ -123,14 +116,6 @@ public record PaneFactory(LabViewModel model, FileMenu files) {
     tabs.content().setVisible(false);
     tabs.content().visibleProperty().bind(pane.visibleProperty().and(isPredicting.not()));
     return pane;
-  }
-
-  private Region closeButton() {
-    var close = FormControls.button(() -> "×", "closeInspector", model.inspector()::close);
-    close.setMinWidth(Region.USE_PREF_SIZE);
-    Tooltips.install(close, () -> TEXTS.get("pane.close"));
-    LocalizedBindings.bind(close.accessibleTextProperty(), () -> TEXTS.get("pane.close"));
-    return close;
   }
 
   private static Region faults(LabViewModel side) {

@@ -2,12 +2,12 @@ package hearsay.ui.shell.presenter;
 
 import hearsay.base.text.Texts;
 import hearsay.teach.classroom.Classroom;
+import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.lesson.QrCodeView;
 import hearsay.ui.model.setup.ClassNetwork;
 import javafx.geometry.Pos;
-import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
@@ -55,15 +55,14 @@ public final class ClassroomBanner extends HBox {
     LocalizedBindings.bind(command.textProperty(), () -> TEXTS.get("class.command", COMMAND));
     Visibility.bind(code, isOpen);
     Visibility.bind(command, isOpen);
-    var admission = new Button();
-    admission.setId("classDoor");
+    var admission =
+        FormControls.button(
+            () -> TEXTS.get(isOpen.get() ? "class.close" : "class.let_in"),
+            "classDoor",
+            () -> network.setOpen(!isOpen.get()),
+            isOpen);
     admission.getStyleClass().addAll("flat", "link");
     admission.setMinWidth(Region.USE_PREF_SIZE);
-    admission.setOnAction(event -> network.setOpen(!isOpen.get()));
-    LocalizedBindings.bind(
-        admission.textProperty(),
-        () -> TEXTS.get(isOpen.get() ? "class.close" : "class.let_in"),
-        isOpen);
     // The code has its own row, so that it can be large.
     var below = new HBox(count, admission);
     below.setAlignment(Pos.CENTER_LEFT);

@@ -1,11 +1,9 @@
 package hearsay.ui.shell.presenter;
 
 import hearsay.base.text.Texts;
-import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.model.lesson.TeacherNotes;
 import hearsay.ui.model.settings.Appearance;
 import hearsay.ui.model.settings.LabSettings.NotesBounds;
-import hearsay.ui.shell.theme.AppIcon;
 import hearsay.ui.shell.theme.LabTheme;
 import java.util.List;
 import java.util.function.Supplier;
@@ -92,14 +90,9 @@ final class NotesWindow {
   }
 
   private Stage create() {
-    var window = new Stage();
     var scene = new Scene(new StackPane(content.get()));
-    scene.getRoot().getStyleClass().add("lab");
-    LabTheme.apply(scene, appearance);
+    var window = LabTheme.window(scene, appearance, () -> TEXTS.get("notes"));
     scene.addEventFilter(MouseEvent.MOUSE_CLICKED, _ -> returnFocus());
-    window.setScene(scene);
-    LocalizedBindings.bind(window.titleProperty(), () -> TEXTS.get("notes"));
-    window.getIcons().setAll(AppIcon.sizes());
     window.setOnCloseRequest(_ -> notes.shownProperty().set(false));
     window.setMinWidth(MIN_SIDE);
     window.setMinHeight(MIN_SIDE);

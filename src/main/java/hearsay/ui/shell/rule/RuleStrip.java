@@ -1,7 +1,5 @@
 package hearsay.ui.shell.rule;
 
-import static java.util.Objects.requireNonNull;
-
 import hearsay.base.text.Texts;
 import hearsay.ui.control.FormControls;
 import hearsay.ui.control.LocalizedBindings;
@@ -23,9 +21,8 @@ import javafx.scene.layout.VBox;
 /// The strip above the graph that shows the verdict on the open rule file, and offers to play its
 /// story and to restart. It is absent without a file and while a recording is shown. JavaFX thread
 /// only.
-public final class RuleStrip {
+public final class RuleStrip extends VBox {
   private static final Texts TEXTS = Texts.of(RuleStrip.class);
-  private static final String SHEET = "/hearsay/assets/styles/rule.css";
   private static final PseudoClass GOOD = PseudoClass.getPseudoClass("good");
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
   private static final PseudoClass UNDECIDED = PseudoClass.getPseudoClass("undecided");
@@ -44,9 +41,9 @@ public final class RuleStrip {
   private final FlowPane evidence = new FlowPane();
   private final Button play;
   private final Button restart;
-  private final VBox strip;
 
-  private RuleStrip(RuleFiles rules, ObservableValue<String> recording) {
+  /// @param recording the title of the recording that is shown, or empty
+  public RuleStrip(RuleFiles rules, ObservableValue<String> recording) {
     this.rules = rules;
     this.recording = recording;
     play = FormControls.button(() -> TEXTS.get("play"), "rulePlay", rules::askToPlay);
@@ -54,8 +51,8 @@ public final class RuleStrip {
     Tooltips.describe(play, () -> TEXTS.get("play.tip"));
     Tooltips.describe(restart, () -> TEXTS.get("restart.tip"));
     play.getStyleClass().add("accent");
-    play.setMinWidth(Region.USE_PREF_SIZE);
-    restart.setMinWidth(Region.USE_PREF_SIZE);
+    play.setMinWidth(USE_PREF_SIZE);
+    restart.setMinWidth(USE_PREF_SIZE);
     sign.getStyleClass().add("verdict-shape");
     headline.setWrapText(true);
     version.setWrapText(true);
@@ -65,25 +62,17 @@ public final class RuleStrip {
     Tooltips.install(headline, this::wholeVerdict, rules.statusProperty());
     Tooltips.install(evidence, this::wholeVerdict, rules.statusProperty());
 
-    var words = new VBox(headline, version);
-    words.getStyleClass().add("rule-words");
+    var words = FormControls.column("rule-words", headline, version);
     HBox.setHgrow(words, Priority.ALWAYS);
-    var head = new HBox(sign, words, play, restart);
-    head.getStyleClass().add("rule-head");
-    strip = new VBox(head, evidence);
-    strip.setId("ruleStrip");
-    strip.getStyleClass().add("rule-strip");
-    strip.setMinWidth(0);
-    strip.getStylesheets().add(requireNonNull(RuleStrip.class.getResource(SHEET)).toExternalForm());
-  }
-
-  /// Creates the strip. `recording` is the title of the recording that is shown, or empty.
-  public static Region create(RuleFiles rules, ObservableValue<String> recording) {
-    var view = new RuleStrip(rules, recording);
-    rules.statusProperty().subscribe((_, _) -> view.update());
-    recording.subscribe((_, _) -> view.update());
-    LocalizedBindings.onLanguageChange(view.strip, view::update);
-    return view.strip;
+    var head = FormControls.row("rule-head", sign, words, play, restart);
+    getChildren().addAll(head, evidence);
+    setId("ruleStrip");
+    getStyleClass().add("rule-strip");
+    setMinWidth(0);
+    getStylesheets().add(FormControls.styleSheet("rule.css"));
+    rules.statusProperty().subscribe((_, _) -> update());
+    recording.subscribe((_, _) -> update());
+    LocalizedBindings.onLanguageChange(this, this::update);
   }
 
   private static Label label(String id, String style) {
@@ -96,7 +85,7 @@ public final class RuleStrip {
 
   private void update() {
     var status = rules.statusProperty().get();
-    Visibility.set(strip, status != null && recording.getValue().isEmpty());
+    Visibility.set(this, status != null && recording.getValue().isEmpty());
     if (status == null) {
       evidence.getChildren().clear();
       return;
@@ -124,9 +113,9 @@ public final class RuleStrip {
     var isChecking = verdict instanceof RuleVerdict.Checking;
     var isWrong = !isChecking && !verdict.isPassed() && !verdict.isUndecided();
     headline.setText(verdict.headline(status.name()));
-    strip.pseudoClassStateChanged(GOOD, verdict.isPassed());
-    strip.pseudoClassStateChanged(WRONG, isWrong);
-    strip.pseudoClassStateChanged(UNDECIDED, verdict.isUndecided());
+    pseudoClassStateChanged(GOOD, verdict.isPassed());
+    pseudoClassStateChanged(WRONG, isWrong);
+    pseudoClassStateChanged(UNDECIDED, verdict.isUndecided());
     sign.pseudoClassStateChanged(EXCLAMATION, verdict.isUndecided());
     sign.pseudoClassStateChanged(CHECK, verdict.isPassed());
     sign.pseudoClassStateChanged(CROSS, isWrong);

@@ -17,29 +17,14 @@ import javafx.scene.text.TextBoundsType;
 /// Shares the message bar's first row between the headline and the totals, without changing a font.
 /// The least important totals give way first, and then the headline's last clauses move to the
 /// line. The result depends only on the texts and the room, and not on earlier layouts.
-final class HeadlineRow {
+///
+/// @param row holds `words`, `totals` and `button`
+record HeadlineRow(
+    VerdictViewModel status, HBox row, Label words, Label totals, Region button, Label line) {
   /// The least and most room that is kept for the totals, in ems of their own font.
   private static final int MIN_TOTALS_EM = 7;
 
   private static final int MAX_TOTALS_EM = 16;
-
-  private final VerdictViewModel status;
-  private final HBox row;
-  private final Label words;
-  private final Label totals;
-  private final Region button;
-  private final Label line;
-
-  /// @param row holds `words`, `totals` and `button`
-  HeadlineRow(
-      VerdictViewModel status, HBox row, Label words, Label totals, Region button, Label line) {
-    this.status = status;
-    this.row = row;
-    this.words = words;
-    this.totals = totals;
-    this.button = button;
-    this.line = line;
-  }
 
   void bind() {
     Stream.<ObservableValue<?>>of(

@@ -36,6 +36,7 @@ public final class ProgressController {
   @FXML
   private void initialize() {
     LocalizedBindings.bind(cancel.textProperty(), () -> TEXTS.get("cancel"));
+    cancel.setOnAction(_ -> recordings.cancel());
     var work = recordings.progressProperty();
     progressText
         .textProperty()
@@ -47,10 +48,5 @@ public final class ProgressController {
     var isTurning = progress.visibleProperty().and(isMotionReduced.not());
     progress.getChildren().addFirst(new BusyIndicator(isTurning));
     Visibility.bind(cancel, work.isNotEmpty().and(gate.progressProperty().isEmpty()));
-  }
-
-  @FXML
-  private void cancel() {
-    recordings.cancel();
   }
 }

@@ -57,6 +57,9 @@ public final class QuestionController {
     discard.textProperty().bind(confirmation.alternativeProperty());
     Visibility.bind(discard, confirmation.alternativeProperty().isNotEmpty());
     LocalizedBindings.bind(keep.textProperty(), () -> TEXTS.get("cancel"));
+    restart.setOnAction(_ -> confirmation.confirm());
+    discard.setOnAction(_ -> confirmation.chooseAlternative());
+    keep.setOnAction(_ -> confirmation.dismiss());
     text.map(String::isEmpty).subscribe(isEmpty -> setShown(!isEmpty));
     question.sceneProperty().subscribe((_, scene) -> follow(scene));
   }
@@ -104,20 +107,5 @@ public final class QuestionController {
 
   private boolean isAnswer(@Nullable Node node) {
     return node != null && List.<Node>of(restart, discard, keep).contains(node);
-  }
-
-  @FXML
-  private void confirm() {
-    confirmation.confirm();
-  }
-
-  @FXML
-  private void chooseAlternative() {
-    confirmation.chooseAlternative();
-  }
-
-  @FXML
-  private void cancel() {
-    confirmation.dismiss();
   }
 }

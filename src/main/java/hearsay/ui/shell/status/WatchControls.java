@@ -53,8 +53,7 @@ public final class WatchControls extends VBox {
     hint.setWrapText(true);
     hint.setId("sceneHint");
     hint.getStyleClass().add("watch-hint");
-    var buttons = new HBox(back, forward);
-    buttons.getStyleClass().add("watch-buttons");
+    var buttons = FormControls.row("watch-buttons", back, forward);
     getChildren().addAll(hint, buttons);
     picks.shownProperty().subscribe(this::update);
     study.planProperty().subscribe(this::update);

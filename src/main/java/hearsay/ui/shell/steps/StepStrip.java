@@ -1,7 +1,5 @@
 package hearsay.ui.shell.steps;
 
-import static java.util.Objects.requireNonNull;
-
 import hearsay.base.text.Texts;
 import hearsay.teach.course.Course;
 import hearsay.teach.course.CourseTopic;
@@ -30,16 +28,14 @@ import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 
 /// The strip below the stage with the lists of steps and scenes. Its height does not depend on the
 /// steps, so the cards stay where they are. A student who watches a topic sees its name in place of
 /// the steps. JavaFX thread only.
-public final class StepStrip {
+public final class StepStrip extends VBox {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
-  private static final String SHEET = "/hearsay/assets/styles/steps.css";
 
   /// The most steps that the strip holds on either side of the moment shown.
   private static final int REACH = 30;
@@ -73,10 +69,9 @@ public final class StepStrip {
   private final Button retry;
   private final Button returnToStory;
   private final SceneMenu scenes;
-  private final VBox strip;
   private @Nullable Label latest;
 
-  private StepStrip(Steps steps, Lessons lessons, Study study) {
+  public StepStrip(Steps steps, Lessons lessons, Study study, Appearance appearance) {
     this.steps = steps;
     this.lessons = lessons;
     watched = study.scenes().watchingProperty().map(it -> it.map(Watching::topic));
@@ -89,7 +84,7 @@ public final class StepStrip {
     scenes = new SceneMenu(steps);
     count.setId("stepTitle");
     count.getStyleClass().add("step-title");
-    count.setMinWidth(Region.USE_PREF_SIZE);
+    count.setMinWidth(USE_PREF_SIZE);
     hint.getStyleClass().add("step-hint");
     chips.setId("steps");
     chips.getStyleClass().add("step-row");
@@ -104,34 +99,26 @@ public final class StepStrip {
     HBox.setHgrow(scroll, Priority.ALWAYS);
     var row = new HBox(topic, scroll, returnToStory, count, retry, scenes);
     row.getStyleClass().addAll("step-row", "step-line");
-    strip = new VBox(row);
-    strip.setId("stepStrip");
-    strip.getStyleClass().add("step-strip");
-    strip.setMinWidth(0);
-    strip.widthProperty().subscribe((_, _) -> shareWidth());
-    strip.getStylesheets().add(requireNonNull(StepStrip.class.getResource(SHEET)).toExternalForm());
-  }
-
-  /// Creates the strip, which a preset may hide.
-  public static Region create(Steps steps, Lessons lessons, Study study, Appearance appearance) {
-    var view = new StepStrip(steps, lessons, study);
-    var hidden = appearance.hiddenProperty();
-    var isWanted = Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden);
-    Visibility.bind(view.strip, isWanted);
-    view.strip
-        .styleProperty()
-        .bind(appearance.barTextSize().map(pixels -> "-fx-font-size: " + pixels + "px"));
-    steps.listProperty().subscribe((_, _) -> view.update());
-    steps.scenesProperty().subscribe((_, _) -> view.update());
-    lessons.viewProperty().subscribe((_, _) -> view.update());
-    view.watched.subscribe((_, _) -> view.update());
-    LocalizedBindings.onLanguageChange(view.strip, view::update);
-    return view.strip;
+    getChildren().add(row);
+    setId("stepStrip");
+    getStyleClass().add("step-strip");
+    setMinWidth(0);
+    widthProperty().subscribe((_, _) -> shareWidth());
+    getStylesheets().add(FormControls.styleSheet("steps.css"));
+    var hidden = appearance.hiddenProperty(); // a preset may hide the strip
+    Visibility.bind(
+        this, Bindings.createBooleanBinding(() -> !hidden.get().contains("step"), hidden));
+    styleProperty().bind(appearance.barTextSize().map(pixels -> "-fx-font-size: " + pixels + "px"));
+    steps.listProperty().subscribe((_, _) -> update());
+    steps.scenesProperty().subscribe((_, _) -> update());
+    lessons.viewProperty().subscribe((_, _) -> update());
+    watched.subscribe((_, _) -> update());
+    LocalizedBindings.onLanguageChange(this, this::update);
   }
 
   private static Button button(String key, String tip, String id, Runnable action) {
     var button = FormControls.button(() -> TEXTS.get(key), id, action);
-    button.setMinWidth(Region.USE_PREF_SIZE);
+    button.setMinWidth(USE_PREF_SIZE);
     Tooltips.describe(button, () -> TEXTS.get(tip));
     return button;
   }
@@ -168,7 +155,7 @@ public final class StepStrip {
 
   private void shareWidth() {
     var sceneList = steps.scenesProperty().get();
-    double titleWidth = sceneList.isShown() ? TITLE_SHARE * strip.getWidth() : 0;
+    double titleWidth = sceneList.isShown() ? TITLE_SHARE * getWidth() : 0;
     scenes.limitTitle(sceneList.canReturn() ? titleWidth / 2 : titleWidth);
   }
 

@@ -36,7 +36,7 @@ class DialogsOnScreenTest {
       press("#resetStartup");
       assertThat(lab.viewModel().settings().start()).isEqualTo(LabSettings.DEFAULT.start());
       press("#theme-system");
-      assertThat(appearance.chosenDark()).isNull();
+      assertThat(appearance.chosenDarkProperty().get()).isNull();
 
       appearance.reducedMotionProperty().set(true);
       assertThat(((RadioButton) find("#motion-reduced")).isSelected()).isTrue();

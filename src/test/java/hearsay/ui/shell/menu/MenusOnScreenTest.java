@@ -16,6 +16,7 @@ import hearsay.ui.shell.action.ActionSearch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Bounds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,8 @@ class MenusOnScreenTest {
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),
-                model.momentLinks())
+                model.momentLinks(),
+                new SimpleBooleanProperty(true))
             .exports(lab.stage());
     assertThat(exports.entries())
         .map(Action::id)

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.shell.LabOnScreen;
 import java.util.Optional;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.event.Event;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
@@ -86,7 +87,8 @@ class ScaleWindowTest {
             model.presentation(),
             model.timeline(),
             model.appearance(),
-            model.momentLinks()),
+            model.momentLinks(),
+            new SimpleBooleanProperty(true)),
         lab.stage());
   }
 }

@@ -9,6 +9,7 @@ import hearsay.ui.shell.LabOnScreen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import javafx.beans.property.SimpleBooleanProperty;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -37,7 +38,8 @@ class StoryAnimationOnScreenTest {
                 model.presentation(),
                 model.timeline(),
                 model.appearance(),
-                model.momentLinks())
+                model.momentLinks(),
+                new SimpleBooleanProperty(true))
             .exports(lab.stage());
     var gif = folder.resolve("story.gif");
 

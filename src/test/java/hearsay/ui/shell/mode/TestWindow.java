@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Parent;
 import javafx.scene.Scene;
@@ -74,7 +75,8 @@ final class TestWindow implements SaveDialogs, AutoCloseable {
             lab.presentation(),
             lab.timeline(),
             lab.appearance(),
-            lab.momentLinks());
+            lab.momentLinks(),
+            new SimpleBooleanProperty(true));
     var scale = new ScaleWindow(lab.pulses(), lab.appearance(), lab.recordings(), files, stage);
     var cluster = new ClusterMenus(lab, stage, scale, files);
     var overlays = new Overlays(lab.appearance());

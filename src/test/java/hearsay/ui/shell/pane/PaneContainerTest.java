@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.ui.model.settings.DetailLevel;
 import hearsay.ui.model.settings.LabSettings;
 import hearsay.ui.model.settings.PaneChoice;
+import javafx.beans.property.BooleanProperty;
+import javafx.beans.property.SimpleBooleanProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.layout.Region;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,8 +19,15 @@ class PaneContainerTest {
   private final Region bottom = new Region();
   private final PaneChoice choice =
       new PaneChoice(LabSettings.DEFAULT, new SimpleObjectProperty<>(DetailLevel.EXPLORE));
+  private final BooleanProperty predicting = new SimpleBooleanProperty();
+  private final PaneContainer.StageState onProjector =
+      new PaneContainer.StageState(
+          new SimpleBooleanProperty(),
+          new SimpleBooleanProperty(true),
+          predicting,
+          new SimpleBooleanProperty());
   private final PaneContainer container =
-      new PaneContainer(graph, () -> right, () -> bottom, Region::new, choice);
+      new PaneContainer(graph, () -> right, () -> bottom, Region::new, choice, onProjector);
 
   @BeforeAll
   static void startToolkit() throws Exception {
@@ -58,19 +67,18 @@ class PaneContainerTest {
     project(1920, 980, 24);
     choice.showBottomTab(1);
 
-    container.predictingProperty().set(true);
+    predicting.set(true);
     container.layout();
     assertThat(bottom.isVisible()).isFalse();
     assertThat(graph.getHeight()).isEqualTo(980);
 
-    container.predictingProperty().set(false);
+    predicting.set(false);
     container.layout();
     assertThat(bottom.isVisible()).isTrue();
   }
 
   private void project(double width, double height, double textSize) {
     bottom.setMinHeight(5 * textSize);
-    container.projectorProperty().set(true);
     container.fit(textSize);
     container.resize(width, height);
     container.layout();
