@@ -60,6 +60,7 @@ class StepRunnerTest {
         arguments(new Step.Duplicate("m1", "n2"), JournalEvent.FrameHeld.class),
         arguments(new Step.Merge("n1", "n2", 2), delivered),
         arguments(new Step.Read("n1"), JournalEvent.RequestStarted.class),
+        arguments(new Step.Timeout(), JournalEvent.Stepped.class),
         arguments(new Step.Cut(Set.of(OPEN)), faults),
         arguments(new Step.Split(List.of(Set.of("n1", "n2"), Set.of("n3", "n4"))), faults),
         arguments(new Step.Isolate("n1"), faults),

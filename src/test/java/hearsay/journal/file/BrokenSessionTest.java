@@ -182,7 +182,7 @@ class BrokenSessionTest {
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"version\":18",
-            "\"version\":18,\"x\":[{}]",
+            "\"version\":19,\"x\":[{}]",
             RECORDING.text("line", "1", RECORDING.text("newer", "19", "18"))),
         Arguments.of(
             "\"version\":18,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),

@@ -65,7 +65,7 @@ public record SetupChanges(
   }
 
   private void keep() {
-    boolean hasWords = run.script().outline().hasWords() && !editor.text().isEdited();
+    boolean hasWords = run.script().outline().hasWords();
     change(
         SetupLines::change,
         _ -> captions.showText(TEXTS.phrase(hasWords ? "change.kept.words" : "change.kept")));
@@ -141,9 +141,7 @@ public record SetupChanges(
             renaming,
             () -> {
               text.shownDocument().noteRenamed(Renaming.asWord(old), Renaming.asWord(typed));
-              if (isKept) {
-                keepNames(draft.lecture());
-              }
+              keepNames(draft.lecture(), isKept);
               done.accept("");
             },
             done);
@@ -153,10 +151,12 @@ public record SetupChanges(
     });
   }
 
-  private void keepNames(Lecture before) {
-    if (run.script().place().run().isTrial() && editor.revisions().canAdopt()) {
-      var after = run.draft().lecture();
+  private void keepNames(Lecture before, boolean isKept) {
+    var after = run.draft().lecture();
+    if (isKept && run.script().place().run().isTrial() && editor.revisions().canAdopt()) {
       editor.revisions().change(before, after, () -> warnings.onRenamed(after));
+    } else {
+      warnings.onRenamed(after);
     }
   }
 }
