@@ -1,5 +1,6 @@
 package hearsay.journal;
 
+import java.util.function.ToLongFunction;
 import hearsay.journal.event.JournalEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,13 +89,13 @@ final class EntryStore {
     return entries;
   }
 
-  /// Returns the journal position that follows the last entry at or before `atNanos`.
-  long positionAt(long atNanos) {
+  /// Returns the journal position that follows the last entry whose `time` is at most `limit`.
+  long positionAfter(ToLongFunction<JournalEntry> time, long limit) {
     long low = begin;
     long high = end;
     while (low < high) {
       long middle = (low + high) >>> 1;
-      if (at(middle).atNanos() <= atNanos) {
+      if (time.applyAsLong(at(middle)) <= limit) {
         low = middle + 1;
       } else {
         high = middle;

@@ -147,12 +147,19 @@ public final class Journal {
   }
 
   /// Returns a read-only copy of this journal up to position `end` (exclusive). The copy's
-  /// snapshots are computed up front.
-  public Journal recordedUntil(long end) {
-    var first = base();
-    return recorded(
-        first, read(first.position(), (int) Math.max(0, end - first.position())), originMillis);
-  }
+  /// snapshots are computed up front. Other threads may append during the call.
+public Journal recordedUntil(long end) {
+ClusterSnapshot first;
+List<JournalEntry> entries;
+foldLock.lock(); // excludes evictions, which would leave a gap after the base
+try {
+first = history.base();
+entries = JournalPages.forward(this, first.position(), end).toList();
+} finally {
+foldLock.unlock();
+}
+return recorded(first, entries, originMillis);
+}
 
   /// Creates a read-only journal from a base snapshot and the entries that follow. All entries are
   /// replayed up front, at about 500,000 per second, so that later seeks are fast.
@@ -248,25 +255,16 @@ public final class Journal {
   /// Returns the position that follows the last retained entry whose time is at most `atNanos`.
   public long positionAt(long atNanos) {
     synchronized (appendLock) {
-      return store.positionAt(atNanos);
+      return store.positionAfter(JournalEntry::atNanos, atNanos);
     }
   }
 
   /// Returns the position just after the last entry recorded at or before a wall-clock time.
-  public long positionAtWall(long wallMillis) {
-    long low = begin();
-    long high = end();
-    while (low < high) {
-      long middle = (low + high) >>> 1;
-      var entry = read(middle, 1);
-      if (!entry.isEmpty() && entry.getFirst().wallMillis() <= wallMillis) {
-        low = middle + 1;
-      } else {
-        high = middle;
-      }
-    }
-    return low;
-  }
+public long positionAtWall(long wallMillis) {
+synchronized (appendLock) {
+return store.positionAfter(JournalEntry::wallMillis, wallMillis);
+}
+}
 
   /// Appends an event and returns its journal position. Once the journal is full, one call in 1,024
   /// may also evict the oldest entries.

@@ -3,7 +3,6 @@ package hearsay.journal.export;
 import hearsay.base.file.AtomicFile;
 import hearsay.base.text.Language;
 import hearsay.journal.Journal;
-import hearsay.journal.file.JournalCopy;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
@@ -46,7 +45,7 @@ public enum TextFormat {
   /// @throws IOException if writing fails or the thread is interrupted
   public void write(Journal journal, long from, long to, Appendable out, DoubleConsumer progress)
       throws IOException {
-    var range = ExportRange.of(JournalCopy.of(journal), from, to, progress);
+    var range = ExportRange.of(journal.recordedUntil(journal.end()), from, to, progress);
     Language.inEnglish(() -> {
       switch (this) {
         case CSV -> CsvExport.write(range, out);

@@ -38,7 +38,7 @@ public final class RecordingFile {
   /// append to the journal during the call. Progress is reported from 0 to 1.
   public static long write(Path file, Recording recording, DoubleConsumer progress)
       throws IOException {
-    var journal = JournalCopy.of(recording.journal());
+    var journal = recording.journal().recordedUntil(recording.journal().end());
     AtomicFile.write(file, out -> RecordingWriter.write(out, recording, journal, progress));
     return journal.end() - journal.begin();
   }

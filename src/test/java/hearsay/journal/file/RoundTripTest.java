@@ -153,7 +153,7 @@ class RoundTripTest {
       cluster.restart("n3");
       Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> cluster.journal().end() > 300);
 
-      var still = JournalCopy.of(cluster.journal());
+      var still = cluster.journal().recordedUntil(cluster.journal().end());
       var read = SessionFixtures.read(SessionFixtures.packed(SessionFixtures.of(still)));
 
       SessionFixtures.assertSame(read.journal(), still, 13);
@@ -270,7 +270,7 @@ class RoundTripTest {
     try {
       Awaitility.await().atMost(Duration.ofSeconds(60)).until(() -> journal.begin() > 0);
       for (int i = 0; i < 200; i++) {
-        var copy = JournalCopy.of(journal);
+        var copy = journal.recordedUntil(journal.end());
 
         assertThat(copy.base().position()).isEqualTo(copy.begin());
         assertThat(copy.latest().position()).isEqualTo(copy.end());

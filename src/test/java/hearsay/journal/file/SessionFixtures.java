@@ -45,7 +45,7 @@ public final class SessionFixtures {
 
   static byte[] packed(Recording session) throws IOException {
     var out = new ByteArrayOutputStream();
-    RecordingWriter.write(out, session, JournalCopy.of(session.journal()), part -> {});
+    RecordingWriter.write(out, session, session.journal().recordedUntil(session.journal().end()), part -> {});
     return out.toByteArray();
   }
 

@@ -18,7 +18,6 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.RecordingFile;
 import hearsay.journal.importer.RecordingLoader;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -292,7 +291,7 @@ class StepLogTest {
           .hasToString("[add 1 at n1, cut n1-n2, crash n1]");
 
       StepRunner.perform(cluster, new Step.Restart("n2"));
-      assertThat(log.steps()).hasSize(4).isEqualTo(StepLog.of(JournalCopy.of(cluster.journal())));
+      assertThat(log.steps()).hasSize(4).isEqualTo(StepLog.of(cluster.journal().recordedUntil(cluster.journal().end())));
     }
   }
 

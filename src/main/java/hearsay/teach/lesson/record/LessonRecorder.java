@@ -6,7 +6,6 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.ClusterStarted;
 import hearsay.journal.event.Step;
-import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.Recording;
 import hearsay.teach.lesson.file.LessonCheck;
 import hearsay.teach.lesson.file.LessonFile;
@@ -51,7 +50,7 @@ public final class LessonRecorder {
   }
 
   static String text(Recording recording, String id) throws IOException {
-    var journal = JournalCopy.of(recording.journal());
+    var journal = recording.journal().recordedUntil(recording.journal().end());
     var obstacle = unsuitableReason(journal);
     if (obstacle.isPresent()) {
       throw new IOException(obstacle.get());

@@ -11,7 +11,6 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.Requests;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
-import hearsay.journal.file.JournalCopy;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.steps.ExplicitRounds;
@@ -64,7 +63,7 @@ public final class Rerun {
 
   /// Prepares the rerun of a run of a built-in rule, whose journal still has its start.
   public static Rerun of(Journal journal) {
-    var copy = JournalCopy.of(journal);
+    var copy = journal.recordedUntil(journal.end());
     if (!(copy.entry(0).event() instanceof ClusterStarted start)) {
       throw new IllegalArgumentException("the journal must include the start of the run");
     }

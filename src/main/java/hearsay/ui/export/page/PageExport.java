@@ -5,7 +5,6 @@ import hearsay.base.file.Resources;
 import hearsay.base.text.Direction;
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
-import hearsay.journal.file.JournalCopy;
 import hearsay.journal.file.Recording;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.run.RecordedScene;
@@ -162,7 +161,7 @@ public final class PageExport {
       Path file,
       DoubleConsumer progress)
       throws IOException {
-    var journal = JournalCopy.of(recording.journal()); // a live journal keeps growing
+    var journal = recording.journal().recordedUntil(recording.journal().end()); // a live journal keeps growing
     long first = Math.clamp(range.from(), journal.begin(), journal.end());
     var presses =
         PagePress.of(journal, first, Math.clamp(range.to(), first, journal.end()), options);
