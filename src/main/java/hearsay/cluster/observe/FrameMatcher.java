@@ -1,5 +1,6 @@
 package hearsay.cluster.observe;
 
+import hearsay.journal.event.ObservedEvents;
 import hearsay.base.text.Detail;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.LossReason;
@@ -123,16 +124,7 @@ public final class FrameMatcher {
   void delivered(FrameId id, Link link, NodeObservation.FrameHandled observation) {
     settle(id);
     journal.append(
-        new JournalEvent.FrameDelivered(
-            key(id),
-            link,
-            observation.kind(),
-            observation.reception(),
-            observation.reason(),
-            observation.before(),
-            observation.after(),
-            null,
-            observation.handled()));
+        ObservedEvents.delivery(key(id), link, observation));
     if (observation.reception() == Reception.CHANGED) {
       stateChanges.incrementAndGet();
     }

@@ -1,5 +1,6 @@
 package hearsay.cluster.observe;
 
+import hearsay.journal.event.ObservedEvents;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -93,61 +94,18 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
       return;
     }
     for (var observation : observations) {
-      journalObservation(cause, observation);
+      var event = ObservedEvents.of(name, observation, names::of, /* aheadNanos= */ 0);
+if (event != null) {
+journal.append(event);
+} else if (cause != null && observation instanceof NodeObservation.FrameHandled handled) {
+matcher.delivered(cause, from(handled.from()), handled);
+}
     }
   }
 
   @Override
   public void logged(ActorId actor, CounterState changed) {
     journal.append(new JournalEvent.LogAppended(name, ++logRecords, actor, changed));
-  }
-
-  private void journalObservation(@Nullable FrameId cause, NodeObservation observation) {
-    switch (observation) {
-      case NodeObservation.FrameHandled handled -> {
-        if (cause != null) {
-          matcher.delivered(cause, from(handled.from()), handled);
-        }
-      }
-      case NodeObservation.OperationsApplied(
-              var increments,
-              var decrements,
-              var before,
-              var after,
-              var update,
-              var broadcast) ->
-          journal.append(
-              new JournalEvent.OperationsApplied(
-                  name, increments, decrements, before, after, null, update, broadcast));
-      case NodeObservation.OperationsRefused(
-              var increments,
-              var decrements,
-              var reason,
-              var operation) ->
-          journal.append(
-              new JournalEvent.OperationsRefused(name, increments, decrements, reason, operation));
-      case NodeObservation.OperationsInDoubt(var increments, var decrements, var reason) ->
-          journal.append(new JournalEvent.OperationsInDoubt(name, increments, decrements, reason));
-      case NodeObservation.PeerChanged(var peer, var state, var reason) ->
-          journal.append(new JournalEvent.PeerChanged(name, names.of(peer), state, reason));
-      case NodeObservation.PeerRemoved removed -> {} // implied by the topology or removal event
-      case NodeObservation.RoundStarted(var targets, var next) ->
-          journal.append(
-              new JournalEvent.RoundStarted(name, targets.stream().map(names::of).toList(), next));
-      case NodeObservation.RoundRescheduled(var next) ->
-          journal.append(new JournalEvent.RoundRescheduled(name, next));
-      case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
-          journal.append(new JournalEvent.TreeChanged(name, names.of(peer), actors, isEager));
-      case NodeObservation.QuorumChanged _ -> {}
-      case NodeObservation.RuleFailed(var reason) ->
-          journal.append(new JournalEvent.RuleFailed(name, reason));
-      case NodeObservation.UselessRounds(int count) ->
-          journal.append(new JournalEvent.UselessRounds(name, count));
-      case NodeObservation.StateFilled(var actors) ->
-          journal.append(new JournalEvent.StateFilled(name, actors));
-      case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->
-          journal.append(new JournalEvent.ActorRenewed(name, before, after, reason, moved));
-    }
   }
 
   @Override

@@ -63,10 +63,7 @@ final class BuggyReplication implements Replication {
       push(null);
       round.resetBackoff(nowNanos);
     }
-    outbox.acknowledge();
-    outbox.publish(
-        new NodeObservation.OperationsApplied(
-            operation.increments(), operation.decrements(), before, state()));
+    outbox.acknowledge(operation, before, state());
   }
 
   @Override

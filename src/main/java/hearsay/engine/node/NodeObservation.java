@@ -27,12 +27,7 @@ public sealed interface NodeObservation {
       ReplicaState after,
       @Nullable Update update,
       @Nullable StampedOperation broadcast)
-      implements NodeObservation {
-    public OperationsApplied(
-        long increments, long decrements, ReplicaState before, ReplicaState after) {
-      this(increments, decrements, before, after, null, null);
-    }
-  }
+      implements NodeObservation {}
 
   /// Local operations were refused; the state is unchanged. `operation` is null for a counter.
   record OperationsRefused(

@@ -2,6 +2,7 @@ package hearsay.engine.node;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -65,6 +66,12 @@ final class Outbox {
   void acknowledge() {
     actions.add(new Effect.Acknowledge());
   }
+
+/// Acknowledges a batch and publishes the change that it made.
+void acknowledge(Event.Operate operation, ReplicaState before, ReplicaState after) {
+acknowledge();
+publish(new NodeObservation.OperationsApplied(operation.increments(), operation.decrements(), before, after, null, null));
+}
 
   void refuse(Event.Operate operation, Detail reason) {
     actions.add(new Effect.Refuse(reason));

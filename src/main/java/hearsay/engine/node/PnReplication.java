@@ -88,10 +88,7 @@ final class PnReplication implements Replication {
       broadcast.flush(state, nowNanos);
       round.resetBackoff(nowNanos);
     }
-    outbox.acknowledge();
-    outbox.publish(
-        new NodeObservation.OperationsApplied(
-            operation.increments(), operation.decrements(), before, state));
+    outbox.acknowledge(operation, before, state);
   }
 
   private PnCounter after(Event.Operate operation) {

@@ -60,10 +60,7 @@ final class VersionedReplication implements Replication {
     var before = state;
     state = outcome(operation);
     pushToAll();
-    outbox.acknowledge();
-    outbox.publish(
-        new NodeObservation.OperationsApplied(
-            operation.increments(), operation.decrements(), before, state));
+    outbox.acknowledge(operation, before, state);
     round.resetBackoff(nowNanos);
   }
 

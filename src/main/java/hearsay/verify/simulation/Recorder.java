@@ -1,5 +1,6 @@
 package hearsay.verify.simulation;
 
+import hearsay.journal.event.ObservedEvents;
 import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.NodeObservation;
@@ -67,60 +68,15 @@ final class Recorder {
   /// @param aheadNanos how far the node's clock is ahead of cluster time
   void observation(
       String node, @Nullable VirtualFrame cause, NodeObservation observation, long aheadNanos) {
-    if (isOn
-        && !(observation instanceof NodeObservation.PeerRemoved)
-        && !(observation instanceof NodeObservation.QuorumChanged)) {
-      add(() -> event(node, cause, observation, aheadNanos));
-    }
+    if (!isOn) {
+return;
+}
+var event = cause != null && observation instanceof NodeObservation.FrameHandled handled
+? ObservedEvents.delivery(cause.key(), cause.link(), handled)
+: ObservedEvents.of(node, observation, names, aheadNanos);
+if (event != null) {
+add(() -> event);
+}
   }
 
-  private JournalEvent event(
-      String node, @Nullable VirtualFrame cause, NodeObservation observation, long aheadNanos) {
-    return switch (observation) {
-      case NodeObservation.FrameHandled handled when cause != null ->
-          new JournalEvent.FrameDelivered(
-              cause.key(),
-              cause.link(),
-              handled.kind(),
-              handled.reception(),
-              handled.reason(),
-              handled.before(),
-              handled.after());
-      case NodeObservation.FrameHandled _,
-          NodeObservation.PeerRemoved _,
-          NodeObservation.QuorumChanged _ ->
-          throw new IllegalStateException("no journal event for " + observation);
-      case NodeObservation.OperationsApplied(
-              var increments,
-              var decrements,
-              var before,
-              var after,
-              var update,
-              _) ->
-          new JournalEvent.OperationsApplied(
-              node, increments, decrements, before, after, null, update);
-      case NodeObservation.OperationsRefused(
-              var increments,
-              var decrements,
-              var reason,
-              var operation) ->
-          new JournalEvent.OperationsRefused(node, increments, decrements, reason, operation);
-      case NodeObservation.OperationsInDoubt(var increments, var decrements, var reason) ->
-          new JournalEvent.OperationsInDoubt(node, increments, decrements, reason);
-      case NodeObservation.PeerChanged(var peer, var state, var reason) ->
-          new JournalEvent.PeerChanged(node, names.apply(peer), state, reason);
-      case NodeObservation.RoundStarted(var targets, var next) ->
-          new JournalEvent.RoundStarted(
-              node, targets.stream().map(names).toList(), next - aheadNanos);
-      case NodeObservation.RoundRescheduled(var next) ->
-          new JournalEvent.RoundRescheduled(node, next - aheadNanos);
-      case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
-          new JournalEvent.TreeChanged(node, names.apply(peer), actors, isEager);
-      case NodeObservation.RuleFailed _ -> throw Feature.SIMULATOR.refused();
-      case NodeObservation.UselessRounds(int count) -> new JournalEvent.UselessRounds(node, count);
-      case NodeObservation.StateFilled(var actors) -> new JournalEvent.StateFilled(node, actors);
-      case NodeObservation.ActorRenewed(var before, var after, var reason, var moved) ->
-          new JournalEvent.ActorRenewed(node, before, after, reason, moved);
-    };
-  }
 }
