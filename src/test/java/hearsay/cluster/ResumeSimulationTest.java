@@ -51,7 +51,7 @@ class ResumeSimulationTest {
   @Tag("long")
   void aSimulatedRunResumesAsItWas(Rule rule, InjectedBug bug) throws IOException {
     for (var seed = 0; seed < SEEDS; seed++) {
-      var past = paused(seed, new Schedule.Constraints(2, 5, rule, bug));
+      var past = paused(seed, new Schedule.Constraints(2, 5, rule, bug, false));
       var then = past.latest();
       var base = ClusterSettings.of(1);
       var isCalm = then.flights().values().stream().noneMatch(then::wouldChangeReceiver);

@@ -79,7 +79,7 @@ class GroupCommitInterleavingTest {
           durablyAcknowledged.incrementAndGet();
         }
       });
-      if (operations.put(new QueuedOperation(1, 0, answer))) {
+      if (operations.put(new QueuedOperation(1, 0, null, answer))) {
         loop.run();
       }
     }

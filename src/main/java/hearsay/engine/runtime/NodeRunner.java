@@ -186,7 +186,7 @@ public final class NodeRunner implements AutoCloseable {
   CompletableFuture<Outcome> submit(long increments, long decrements) {
     require(increments >= 0 && decrements >= 0, "operation counts must not be negative");
     require(settings.rule().isStateBasedCounter(), "only a state-based counter takes batches");
-    return submit(new QueuedOperation(increments, decrements, new CompletableFuture<>()));
+    return submit(new QueuedOperation(increments, decrements, null, new CompletableFuture<>()));
   }
 
   private CompletableFuture<Outcome> submit(QueuedOperation operation) {

@@ -11,8 +11,4 @@ record QueuedOperation(
     long increments,
     long decrements,
     Event.@Nullable Apply update,
-    CompletableFuture<Outcome> answer) {
-  QueuedOperation(long increments, long decrements, CompletableFuture<Outcome> answer) {
-    this(increments, decrements, null, answer);
-  }
-}
+    CompletableFuture<Outcome> answer) {}

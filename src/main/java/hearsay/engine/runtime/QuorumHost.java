@@ -30,7 +30,7 @@ record QuorumHost(
         local
             .exceptionally(failure -> new Outcome.Unknown(Detail.messageOf(failure)))
             .thenAccept(onOutcome);
-    operations.putAdmitted(new QueuedOperation(write.increments(), write.decrements(), local));
+    operations.putAdmitted(new QueuedOperation(write.increments(), write.decrements(), null, local));
   }
 
   @Override

@@ -93,19 +93,9 @@ public sealed interface JournalEvent {
     }
 
     public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
-      this(rule, topology, hopNanos, seed, isLogged, null, null);
+      this(rule, topology, hopNanos, seed, isLogged, null, null, null, null);
     }
 
-    public ClusterStarted(
-        Rule rule,
-        String topology,
-        long hopNanos,
-        long seed,
-        boolean isLogged,
-        @Nullable InjectedBug bug,
-        @Nullable GossipSettings customGossip) {
-      this(rule, topology, hopNanos, seed, isLogged, bug, customGossip, null, null);
-    }
   }
 
   /// A node recovered its state from the write-ahead log. This event follows [NodeStarted].
@@ -294,22 +284,10 @@ public sealed interface JournalEvent {
       @Nullable StampedOperation broadcast)
       implements OperationEvent {
     public OperationsApplied(
-        String node,
-        long increments,
-        long decrements,
-        ReplicaState before,
-        ReplicaState after,
-        @Nullable TraceNote note,
-        @Nullable Update update) {
-      this(node, increments, decrements, before, after, note, update, null);
-    }
-
-    public OperationsApplied(
         String node, long increments, long decrements, ReplicaState before, ReplicaState after) {
-      this(node, increments, decrements, before, after, null, null);
-    }
+      this(node, increments, decrements, before, after, null, null, null); }
 
-    /// Whether this event creates an update that can spread to other nodes.
+///  Whether this event creates an update that can spread to other nodes.
     public boolean createsUpdate() {
       return note == null || increments > 0;
     }
@@ -379,10 +357,9 @@ public sealed interface JournalEvent {
         Detail reason,
         ReplicaState before,
         ReplicaState after) {
-      this(frame, link, kind, reception, reason, before, after, null, null);
-    }
+      this(frame, link, kind, reception, reason, before, after, null, null); }
 
-    /// Returns [#handled], or an empty list.
+///  Returns [#handled], or an empty list.
     public List<Handling> handlings() {
       return handled == null ? List.of() : handled;
     }

@@ -148,7 +148,7 @@ final class MaelstromLog {
     var value =
         !hasKeys && isClient(to) && result.matches("-?\\d{1,18}") ? new BigInteger(result) : null;
     return isSend
-        ? new TraceEvent(0, from, TraceEvent.Kind.SEND, text, id, to, value, List.of())
+        ? new TraceEvent(0, from, TraceEvent.Kind.SEND, text, id, to, value, List.of(), null)
         : TraceEvent.of(to, TraceEvent.Kind.RECEIVE, text, id, from);
   }
 

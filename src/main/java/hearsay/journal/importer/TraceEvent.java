@@ -42,18 +42,6 @@ record TraceEvent(
     carried = List.copyOf(carried);
   }
 
-  TraceEvent(
-      long atNanos,
-      String node,
-      Kind kind,
-      String text,
-      String messageId,
-      String peer,
-      @Nullable BigInteger value,
-      List<String> carried) {
-    this(atNanos, node, kind, text, messageId, peer, value, carried, null);
-  }
-
   /// Returns `name` if it is a valid node name. Otherwise, throws an exception whose message
   /// mentions `field` and `example`.
   static String checkName(String name, String field, String example) throws BadLineException {
@@ -71,7 +59,7 @@ record TraceEvent(
   }
 
   static TraceEvent of(String node, Kind kind, String text, String messageId, String peer) {
-    return new TraceEvent(0, node, kind, text, messageId, peer, null, List.of());
+    return new TraceEvent(0, node, kind, text, messageId, peer, null, List.of(), null);
   }
 
   TraceEvent at(long nanos) {

@@ -35,20 +35,12 @@ public record Landings(
   public static final long READING_NANOS = 3_000_000_000L;
 
   public static final Landings NONE =
-      new Landings(List.of(), List.of(), Optional.empty(), Optional.empty());
+      new Landings(List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
 
   public Landings {
     moving = List.copyOf(moving);
     ended = List.copyOf(ended);
     held = List.copyOf(held);
-  }
-
-  public Landings(
-      List<Landing> moving,
-      List<Landing> ended,
-      Optional<Landing> told,
-      Optional<Exchange> exchange) {
-    this(moving, ended, told, exchange, Optional.empty(), Optional.empty(), List.of());
   }
 
   /// Returns the nodes to which a message is going as part of one send. Unless it waits or is a

@@ -30,12 +30,8 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
   /// @param hasQuorums whether clients make quorum writes and reads, which need the PN-counter
   public record Constraints(
       int minNodes, int maxNodes, @Nullable Rule rule, InjectedBug bug, boolean hasQuorums) {
-    public static final Constraints NONE = new Constraints(0, 0, null, InjectedBug.NONE);
+    public static final Constraints NONE = new Constraints(0, 0, null, InjectedBug.NONE, false);
     public static final Constraints QUORUMS = new Constraints(0, 0, null, InjectedBug.NONE, true);
 
-    /// Creates constraints for schedules without quorum requests.
-    public Constraints(int minNodes, int maxNodes, @Nullable Rule rule, InjectedBug bug) {
-      this(minNodes, maxNodes, rule, bug, false);
-    }
   }
 }

@@ -179,14 +179,7 @@ public final class Simulation {
     world
         .recorder()
         .add(() ->
-            new JournalEvent.ClusterStarted(
-                settings.rule(),
-                settings.topology().text(),
-                settings.hopNanos(),
-                settings.seed(),
-                settings.isLogged(),
-                settings.bug(),
-                GossipSettings.withInterval(settings.syncIntervalNanos())));
+            new JournalEvent.ClusterStarted(settings.rule(), settings.topology().text(), settings.hopNanos(), settings.seed(), settings.isLogged(), settings.bug(), GossipSettings.withInterval(settings.syncIntervalNanos()), null, null));
     if (settings.bug() == InjectedBug.AMNESIA) {
       world.recorder().add(() -> new JournalEvent.AmnesiaChanged(true));
     }

@@ -53,7 +53,7 @@ class EnvironmentTest {
   @Test
   void aClusterSaysWhichLawItBreaks() {
     story.happens(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null));
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null, null, null));
     assertThat(environment().bug()).isEqualTo(InjectedBug.EARLY_ACK);
 
     story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));

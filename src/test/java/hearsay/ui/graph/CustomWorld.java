@@ -102,7 +102,7 @@ public final class CustomWorld {
     var before = state(node);
     var history = before.history().plus(new ActorId(node, 1), 1, 0);
     var after = put(node, history, before.value().longValue() + 1);
-    journal.append(new JournalEvent.OperationsApplied(node, 1, 0, before, after, null, null));
+    journal.append(new JournalEvent.OperationsApplied(node, 1, 0, before, after, null, null, null));
     return this;
   }
 

@@ -17,7 +17,7 @@ class ShrinkerTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   @Tag("long")
   void everyMistakeIsFoundSoonAndShrinksToAFewDeeds(InjectedBug mistake) {
-    var wishes = new Schedule.Constraints(0, 0, null, mistake);
+    var wishes = new Schedule.Constraints(0, 0, null, mistake, false);
     var failing =
         LongStream.range(0, 300)
             .mapToObj(seed -> Schedule.generate(seed, wishes))
@@ -53,7 +53,7 @@ class ShrinkerTest {
   @CsvSource({"2010, EARLY_ACK, 1", "2048, AMNESIA, 2"})
   @Tag("long")
   void neitherLuckNorNodesThatOnlyComeKeepAClusterLarge(long seed, InjectedBug mistake, int nodes) {
-    var failing = Schedule.generate(seed, new Schedule.Constraints(0, 0, null, mistake));
+    var failing = Schedule.generate(seed, new Schedule.Constraints(0, 0, null, mistake, false));
 
     var small = Shrinker.shrink(failing, () -> false);
 

@@ -166,7 +166,7 @@ class LecturePageTest {
     var words = model.presentation().get().words().map(Presentation.Words::text).orElse("");
 
     var nodes = NodeNames.sorted(now.nodes().keySet());
-    var lag = Lag.of(now).withSides();
+    var lag = Lag.of(now).withSides(now.groups());
     return new Shown(
         words,
         words.isEmpty() ? status(model) : List.of(),

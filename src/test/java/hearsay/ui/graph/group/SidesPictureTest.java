@@ -51,7 +51,7 @@ class SidesPictureTest {
   void aNodeIsBehindOnlyItsOwnSide(Rule rule, String update) {
     var story = SPLIT + "n1%s; n1>n4; n2%s; n2>n3".formatted(update, update);
     var now = PlayedStory.of(rule, story).latest();
-    var lag = Lag.of(now).withSides();
+    var lag = Lag.of(now).withSides(now.groups());
 
     assertThat(now.nodes().keySet())
         .filteredOn(node -> lag.onSideOf(node).isBehind(node))
@@ -75,7 +75,7 @@ class SidesPictureTest {
   void aSideLacksTheUpdatesOfTheOthersEvenIfItsStateWillWin(
       Rule rule, String updates, String counts) {
     var now = PlayedStory.of(rule, "nodes 3; split n1 | n2 | n3; " + updates).latest();
-    var lag = Lag.of(now).withSides();
+    var lag = Lag.of(now).withSides(now.groups());
 
     var headings = SideHeading.ofSides(ShownSides.of(now), lag);
 
@@ -115,7 +115,7 @@ class SidesPictureTest {
   @Test
   void aNodeIsBehindASideThatReachesItOneWay() {
     var now = PlayedStory.of("nodes 2; cut n1>n2; n1+1; n2+1").latest();
-    var lag = Lag.of(now).withSides();
+    var lag = Lag.of(now).withSides(now.groups());
 
     assertThat(lag.onSideOf("n1").isBehind("n1")).isTrue();
     assertThat(lag.onSideOf("n2").isBehind("n2")).isFalse();
