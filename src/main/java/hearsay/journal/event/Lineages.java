@@ -76,10 +76,9 @@ public record Lineages(
     return isCounted ? new Tally((all + up) / 2, (all - up) / 2) : Tally.ZERO;
   }
 
-  public Lineages removed(String node) {
-    return new Lineages(
-        nodes.minus(node), byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
-  }
+public Lineages removed(String node) {
+return withNodes(nodes.minus(node));
+}
 
   public Lineages applied(String node, long increments, long decrements, VersionedCounter after) {
     int capacity = MAX_OPERATIONS - next;
@@ -101,16 +100,10 @@ public record Lineages(
   }
 
   /// Returns the `Lineage` of a state that the node sent, even if the node has since changed state.
-  public Lineage sent(String node, VersionedCounter state) {
-    var sender = nodes.get(node);
-    if (sender == null) {
-      return new Lineage(OperationSet.EMPTY, new Lineage.Origin(node, state));
-    }
-    return sender
-        .find(state)
-        .map(this::resolve)
-        .orElseGet(() -> new Lineage(OperationSet.EMPTY, new Lineage.Origin(node, state)));
-  }
+public Lineage sent(String node, VersionedCounter state) {
+var origin = new Lineage.Origin(node, state);
+return at(origin).map(this::resolve).orElseGet(() -> new Lineage(OperationSet.EMPTY, origin));
+}
 
   public Lineages adopted(String node, Lineage lineage, VersionedCounter after) {
     return withNode(node, nodeOrNew(node).with(after, resolve(lineage)));
@@ -158,8 +151,7 @@ public record Lineages(
     }
     return changed == nodes
         ? this
-        : new Lineages(
-            changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
+        : withNodes(changed);
   }
 
   public Lineages observed(String node, OperationSet causalPast) {
@@ -170,10 +162,9 @@ public record Lineages(
   }
 
   /// Returns the operations that the node's current state includes.
-  public OperationSet heldBy(String node) {
-    var lineages = nodes.get(node);
-    return lineages == null ? OperationSet.EMPTY : resolve(lineages.lineage()).operations();
-  }
+public OperationSet heldBy(String node) {
+return resolve(nodeOrNew(node).lineage()).operations();
+}
 
   /// Returns the operations that the node's current state included when the node reached it, before
   /// it was [#agreed] with equal states.
@@ -188,10 +179,9 @@ public record Lineages(
     return nodeOrNew(node).causalPast();
   }
 
-  public OperationSet causalPastOf(String node) {
-    var lineages = nodes.get(node);
-    return lineages == null ? OperationSet.EMPTY : lineages.causalPast().union(heldBy(node));
-  }
+public OperationSet causalPastOf(String node) {
+return heardOf(node).union(heldBy(node));
+}
 
   public Lineages withLosses(OperationSet nowInFlight, OperationSet nowLost) {
     return new Lineages(
@@ -208,15 +198,7 @@ public record Lineages(
               node.getKey(),
               NodeLineage.of(now.state(), resolve(now.lineage()), causalPastOf(node.getKey())));
     }
-    return new Lineages(
-        changed,
-        byOrigin,
-        decrements,
-        next,
-        OperationSet.EMPTY,
-        lost.union(onlyInFlight),
-        untracked,
-        hasExternal);
+    return withNodes(changed).withLosses(OperationSet.EMPTY, lost.union(onlyInFlight));
   }
 
   public Tally lostOf(String node) {
@@ -296,20 +278,15 @@ public record Lineages(
     return node == null ? Optional.empty() : node.find(origin.state());
   }
 
-  private NodeLineage nodeOrNew(String node) {
-    var known = nodes.get(node);
-    return known == null ? NodeLineage.EMPTY : known;
-  }
+private NodeLineage nodeOrNew(String node) {
+return nodes.getOrDefault(node, NodeLineage.EMPTY);
+}
 
-  private Lineages withNode(String node, NodeLineage changed) {
-    return new Lineages(
-        nodes.plus(node, changed),
-        byOrigin,
-        decrements,
-        next,
-        onlyInFlight,
-        lost,
-        untracked,
-        hasExternal);
-  }
+private Lineages withNode(String node, NodeLineage changed) {
+return withNodes(nodes.plus(node, changed));
+}
+
+private Lineages withNodes(PMap<String, NodeLineage> changed) {
+return new Lineages(changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
+}
 }

@@ -31,22 +31,7 @@ final class BroadcastTreeLimit {
             .toList();
     var links = new HashMap<Link, LinkSnapshot>();
     base.links().forEach((link, whole) -> links.put(link, only(actors, whole)));
-    return new ClusterSnapshot(
-        base.position(),
-        base.atNanos(),
-        base.rule(),
-        base.topology(),
-        base.hopNanos(),
-        base.clockRate(),
-        base.isPaused(),
-        base.nodes(),
-        HashTreePMap.from(links),
-        base.flights(),
-        base.environment(),
-        base.operations(),
-        base.reachability(),
-        base.trackedRequests(),
-        base.trackedRounds());
+    return base.withLinks(HashTreePMap.from(links));
   }
 
   private static LinkSnapshot only(List<ActorId> actors, LinkSnapshot link) {

@@ -170,29 +170,14 @@ final class Traffic {
     var original = known == null ? transits.get(frame.original()) : null;
     return original == null
         ? known
-        : add(timed(original.flight, frame, Long.MAX_VALUE, null), original.updates);
-  }
-
-  private static InFlightMessage timed(
-      InFlightMessage it, FrameKey frame, long dueNanos, @Nullable String name) {
-    return new InFlightMessage(
-        frame,
-        it.link(),
-        it.message(),
-        it.position(),
-        it.sentAtNanos(),
-        dueNanos,
-        it.isExternal(),
-        it.lineage(),
-        it.causalPast(),
-        name);
+        : add(original.flight.timed( frame, Long.MAX_VALUE, null), original.updates);
   }
 
   /// Only now is it known when the message will arrive, and so whether it overtakes another one.
   private @Nullable Transit held(JournalEvent.FrameHeld held) {
     var transit = findOrCopy(held.frame());
     if (transit != null) {
-      transit.flight = timed(transit.flight, held.frame(), held.dueNanos(), held.name());
+      transit.flight = transit.flight.held(held);
       review(transit.to(), it -> transit.lands ? it.isAheadOf(transit) : it.equals(transit));
     }
     return transit;
@@ -246,7 +231,7 @@ final class Traffic {
     transit.end = entry;
     transit.outcome = outcome;
     if (transit.flight.dueNanos() == Long.MAX_VALUE) {
-      transit.flight = timed(transit.flight, transit.flight.frame(), entry.atNanos(), null);
+      transit.flight = transit.flight.timed( transit.flight.frame(), entry.atNanos(), null);
     }
     var receiver = receivers.get(transit.to());
     if (receiver != null) {

@@ -117,6 +117,14 @@ public record ClusterSnapshot(
   }
 
   public ClusterSnapshot withNames(List<String> names) {
+return with(links, environment.withNames(names));
+}
+
+public ClusterSnapshot withLinks(PMap<Link, LinkSnapshot> others) {
+return with(others, environment);
+}
+
+private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environment) {
     return new ClusterSnapshot(
         position,
         atNanos,
@@ -127,8 +135,7 @@ public record ClusterSnapshot(
         isPaused,
         nodes,
         links,
-        flights,
-        environment.withNames(names),
+        flights, environment,
         operations,
         reachability,
         trackedRequests,

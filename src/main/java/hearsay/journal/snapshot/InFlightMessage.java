@@ -41,18 +41,13 @@ public record InFlightMessage(
 
   /// Returns this message, or a duplicate of it, as the event describes it.
   public InFlightMessage held(JournalEvent.FrameHeld event) {
-    return new InFlightMessage(
-        event.frame(),
-        link,
-        message,
-        position,
-        sentAtNanos,
-        event.dueNanos(),
-        isExternal,
-        lineage,
-        causalPast,
-        event.name());
-  }
+return timed(event.frame(), event.dueNanos(), event.name());
+}
+
+/// Returns the same message with another key, time of arrival and name.
+public InFlightMessage timed(FrameKey key, long due, @Nullable String label) {
+return new InFlightMessage(key, link, message, position, sentAtNanos, due, isExternal, lineage, causalPast, label);
+}
 
   public boolean hasUpdatesFor(NodeSnapshot node) {
     return !PnOperations.of(node.state()).covers(PnOperations.carried(message));
