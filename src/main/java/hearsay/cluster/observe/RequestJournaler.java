@@ -105,7 +105,7 @@ public final class RequestJournaler {
     private boolean isStale(CounterState result) {
       return switch (expected) {
         case null -> false;
-        case PnCounter writes -> !PnOperations.of(result).covers(writes);
+        case PnCounter writes -> !result.history().covers(writes);
         case VersionedCounter newest -> result.version().compareTo(newest.version()) < 0;
         case CustomCounterState _ -> throw Feature.QUORUMS.refused();
       };

@@ -66,7 +66,7 @@ public final class Replicas {
     var nodes = snapshot.nodes().values();
     if (nodes.size() > MAX_BAR_NODES
         || snapshot.isTraced()
-        || nodes.stream().anyMatch(it -> PnOperations.of(it.state()).size() > MAX_BAR_ENTRIES)) {
+        || nodes.stream().anyMatch(it -> it.state().history().size() > MAX_BAR_ENTRIES)) {
       return new Replicas(Map.of(), Set.of(), Set.of(), EntryStyle.DOT, snapshot);
     }
     var updated = new HashSet<>(snapshot.operations().acknowledged().keySet());
@@ -74,7 +74,7 @@ public final class Replicas {
     for (var node : nodes) {
       // The ledger records updates lost under the amnesia bug with this ID, which is no replica.
       updated.remove(new ActorId(node.actor().name(), ~node.actor().incarnation()));
-      PnOperations.of(node.state()).forEach((actor, _) -> updated.add(actor));
+      node.state().history().forEach((actor, _) -> updated.add(actor));
       var digest = node.reported();
       if (digest != null || !node.isExternal()) {
         current.add(digest == null ? node.actor() : digest.actor());
@@ -176,7 +176,7 @@ public final class Replicas {
   public boolean isUnusedAfterRestart(NodeSnapshot node) {
     return incarnations.containsKey(node.actor())
         && columns.contains(node.actor())
-        && PnOperations.of(node.state()).tally(node.actor()).equals(Tally.ZERO);
+        && node.state().history().tally(node.actor()).equals(Tally.ZERO);
   }
 
   /// Returns the entries to draw for a state or version vector. In a row, all have the same
@@ -196,7 +196,7 @@ public final class Replicas {
   /// Returns the entries that a state contains, in display order. A versioned counter has none.
   public List<Entry> entries(ReplicaState state) {
     var entries = new ArrayList<Entry>();
-    PnOperations.of(state).forEach((actor, tally) -> entries.add(entry(actor, tally)));
+    state.history().forEach((actor, tally) -> entries.add(entry(actor, tally)));
     entries.sort(Comparator.comparing(Entry::actor, order()));
     return List.copyOf(entries);
   }

@@ -25,10 +25,10 @@ public record Unconfirmed(Map<ActorId, Tally> settled) {
     if (required <= 1) {
       return NONE;
     }
-    var promised = PnOperations.of(snapshot.confirmedState());
+    var promised = snapshot.confirmedState().history();
     var replicas =
         Stream.concat(snapshot.running().stream(), snapshot.recoverable().stream())
-            .map(node -> PnOperations.of(node.state()))
+            .map(node -> node.state().history())
             .toList();
     var settled = new HashMap<ActorId, Tally>();
     for (var actor :
@@ -60,7 +60,7 @@ public record Unconfirmed(Map<ActorId, Tally> settled) {
 
   /// Counts the unconfirmed updates in one entry of a state.
   public Tally in(ReplicaState state, ActorId actor) {
-    var held = PnOperations.of(state).tally(actor);
+    var held = state.history().tally(actor);
     return PnOperations.minus(held, settled.getOrDefault(actor, held));
   }
 
@@ -72,7 +72,7 @@ public record Unconfirmed(Map<ActorId, Tally> settled) {
     }
     var kept = PnOperations.stored(snapshot).merge(PnOperations.inFlight(snapshot));
     return PnOperations.byNode(
-            PnOperations.missing(kept, PnOperations.of(snapshot.confirmedState())))
+            PnOperations.missing(kept, snapshot.confirmedState().history()))
         .getOrDefault(node.actor().name(), Tally.ZERO);
   }
 }

@@ -2,6 +2,7 @@ package hearsay.journal.fold;
 
 import static java.util.stream.Collectors.toMap;
 
+import java.util.List;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -74,15 +75,14 @@ public final class ClusterFold {
 
   /// Returns a snapshot with the entry applied. Many entries are faster to apply at once.
   public static ClusterSnapshot apply(ClusterSnapshot start, JournalEntry entry) {
-    var fold = new ClusterFold(start);
-    fold.accept(entry);
-    return fold.snapshot();
+    return apply(start, List.of(entry));
   }
 
   /// Returns a snapshot whose position and time are just after `entry`, without applying its event.
   public static ClusterSnapshot skip(ClusterSnapshot start, JournalEntry entry) {
     var fold = new ClusterFold(start);
-    fold.skip(entry);
+    fold.atNanos = entry.atNanos();
+fold.position = entry.position() + 1;
     return fold.snapshot();
   }
 
@@ -131,11 +131,6 @@ public final class ClusterFold {
         || (!rule.type().hasHistory() && groups != reachability.groups())) {
       updateLosses();
     }
-  }
-
-  private void skip(JournalEntry entry) {
-    atNanos = entry.atNanos();
-    position = entry.position() + 1;
   }
 
   private void dispatch(JournalEntry entry) {
@@ -359,12 +354,12 @@ public final class ClusterFold {
   }
 
   private void operationsRefused(JournalEvent.OperationsRefused event) {
-    operations.refused(event);
+    operations.failed(event.node(), event.increments(), event.decrements());
     nodes.setActivity(event.node(), NodeActivityText.refused(event.reason()), atNanos);
   }
 
   private void operationsInDoubt(JournalEvent.OperationsInDoubt event) {
-    operations.inDoubt(event);
+    operations.failed(event.node(), event.increments(), event.decrements());
     var asked = new Tally(event.increments(), event.decrements());
     nodes.setActivity(event.node(), NodeActivityText.inDoubt(asked, event.reason()), atNanos);
   }

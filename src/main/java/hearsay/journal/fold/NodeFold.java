@@ -241,9 +241,9 @@ final class NodeFold {
     var to = nodes.get(event.link().to());
     return (isUnobserved(event.link().from()) && isAnyLost())
         || (to != null
-            && !PnOperations.of(event.before())
+            && !event.before().history()
                 .tally(to.actor())
-                .equals(PnOperations.of(event.after()).tally(to.actor())));
+                .equals(event.after().history().tally(to.actor())));
   }
 
   boolean isAnyLost() {
@@ -315,7 +315,7 @@ final class NodeFold {
       localNodes().stream()
           .filter(own -> own.state().hash().equals(summary.hash()))
           .findAny()
-          .ifPresent(own -> merge(node, PnOperations.of(own.state())));
+          .ifPresent(own -> merge(node, own.state().history()));
     }
   }
 

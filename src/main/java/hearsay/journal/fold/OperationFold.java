@@ -96,7 +96,7 @@ final class OperationFold {
     var down = before.nodes().get(event.node());
     if (down != null && down.actor().equals(actor)) {
       var known = PnOperations.stored(before).merge(PnOperations.inFlight(before));
-      var died = PnOperations.minus(PnOperations.of(down.state()).tally(actor), known.tally(actor));
+      var died = PnOperations.minus(down.state().history().tally(actor), known.tally(actor));
       ledger = ledger().renamed(actor, new ActorId(actor.name(), ~actor.incarnation()), died);
     }
   }
@@ -181,7 +181,7 @@ final class OperationFold {
   /// them. This happens when a node restarts from an outdated log, and its new operations produce
   /// totals that it had already reached before.
   boolean isHidden(ActorId actor, ReplicaState state, NodeFold nodes) {
-    var own = PnOperations.of(state).tally(actor);
+    var own = state.history().tally(actor);
     var known = ledger.acknowledged().getOrDefault(actor, Tally.ZERO);
     return !own.covers(PnOperations.plus(known, counted.getOrDefault(actor, Tally.ZERO)))
         && own.covers(PnOperations.join(nodes.nodes().values()).tally(actor));
@@ -205,15 +205,10 @@ final class OperationFold {
     ledger = ledger.settled();
   }
 
-  void refused(JournalEvent.OperationsRefused event) {
-    ledger = ledger().withRefused(event.node(), event.increments(), event.decrements());
-  }
-
-  /// Drops the requests whose outcome is unknown. If the node later recovers their operations in a
-  /// restart, [#started] counts them.
-  void inDoubt(JournalEvent.OperationsInDoubt event) {
-    ledger = ledger().withRefused(event.node(), event.increments(), event.decrements());
-  }
+/// Ends the pending requests of updates that were refused or are in doubt.
+void failed(String node, long increments, long decrements) {
+ledger = ledger().withRefused(node, increments, decrements);
+}
 
   void renamed(JournalEvent.ActorRenewed event) {
     ledger = ledger().renamed(event.before(), event.after(), event.moved());

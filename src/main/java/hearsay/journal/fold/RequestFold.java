@@ -150,8 +150,8 @@ final class RequestFold {
   private CounterState withWrite(ActorId writer, CounterState state) {
     return switch (state) {
       case PnCounter counter ->
-          PnOperations.of(confirmedState)
-              .merge(PnOperations.of(Map.of(writer, counter.tally(writer))));
+          confirmedState.history()
+              .merge(PnCounter.of(writer, counter.tally(writer)));
       case VersionedCounter counter ->
           counter.version().compareTo(confirmedState.version()) > 0 ? counter : confirmedState;
       case CustomCounterState _ -> confirmedState; // it has no requests

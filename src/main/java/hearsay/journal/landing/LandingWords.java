@@ -1,5 +1,7 @@
 package hearsay.journal.landing;
 
+import java.util.Set;
+import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
@@ -59,19 +61,12 @@ public final class LandingWords {
 
   private static String change(ReplicaState before, ReplicaState after) {
     return switch (after) {
-      case CartState next -> change(items(before), next);
+      case CartState next -> change(ExpectedCart.cartOf(before).map(CartState::items).orElse(Set.of()), next);
       case CounterState _ ->
           TEXTS.get(
               "change",
               Description.value(before, NumberText::of),
               Description.value(after, NumberText::of));
-    };
-  }
-
-  private static Collection<Item> items(ReplicaState state) {
-    return switch (state) {
-      case CartState cart -> cart.items();
-      case CounterState _ -> List.of();
     };
   }
 

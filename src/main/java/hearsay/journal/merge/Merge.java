@@ -67,22 +67,18 @@ record Merge(
     var states = new ArrayList<ReplicaState>();
     var received = new ArrayList<ReplicaState>();
     for (var group : groups) {
-      var state = stateOf(members(group, before), before).orElse(null);
+      var state = stateOf(before.members(group).toList(), before).orElse(null);
       if (state == null) {
         return Optional.empty();
       }
-      sides.add(new Side(group, state, before.lineageOf(members(group, before))));
-      var held = members(group, now).stream().map(NodeSnapshot::state).distinct().toList();
+      sides.add(new Side(group, state, before.lineageOf(before.members(group).toList())));
+      var held = now.members(group).map(NodeSnapshot::state).distinct().toList();
       states.addAll(held);
       held.stream().filter(state::lacks).forEach(received::add);
     }
     return Optional.of(new Merge(before, now, sides, states.stream().distinct().toList(), received))
         .filter(it ->
             it.isExplainedBySides() && (it.isTie() || received.stream().anyMatch(it::hasAll)));
-  }
-
-  private static List<NodeSnapshot> members(Group side, ClusterSnapshot snapshot) {
-    return side.members().stream().flatMap(name -> snapshot.node(name).stream()).toList();
   }
 
   /// One state stands for a side if every member either holds it or is only behind it.

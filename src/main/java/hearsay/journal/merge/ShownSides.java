@@ -111,8 +111,7 @@ public record ShownSides(
     var held = runningNodes(joined).map(NodeSnapshot::state).toList();
     return list().stream()
         .filter(side -> joined.equals(joinedIn.get(side.index())))
-        .flatMap(side -> side.members().stream())
-        .flatMap(name -> origin.node(name).stream())
+        .flatMap(origin::members)
         .map(NodeSnapshot::state)
         .distinct()
         .anyMatch(brought ->
@@ -132,8 +131,7 @@ public record ShownSides(
   }
 
   private Stream<NodeSnapshot> runningNodes(Group side) {
-    return side.members().stream()
-        .flatMap(name -> now.node(name).stream())
+    return now.members(side)
         .filter(NodeSnapshot::isRunning);
   }
 }

@@ -400,6 +400,11 @@ private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environ
     return reachability.groups();
   }
 
+/// Returns the nodes of a side, which may stem from another snapshot, without those that left.
+public Stream<NodeSnapshot> members(Group side) {
+return side.members().stream().flatMap(name -> node(name).stream());
+}
+
   /// Returns how the [#groups] stand in a picture, from left to right.
   public List<Seat> seats() {
     return reachability.seats();

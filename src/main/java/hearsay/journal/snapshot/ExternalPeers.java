@@ -39,7 +39,7 @@ public record ExternalPeers(ClusterSnapshot snapshot) {
     return !snapshot.hasSeenExternal()
         && snapshot.nodes().values().stream()
             .limit(1)
-            .map(node -> PnOperations.of(node.state()))
+            .map(node -> node.state().history())
             .allMatch(state ->
                 IntStream.range(0, state.size())
                     .mapToObj(state::actorAt)

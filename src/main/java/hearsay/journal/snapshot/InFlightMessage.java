@@ -50,6 +50,6 @@ return new InFlightMessage(key, link, message, position, sentAtNanos, due, isExt
 }
 
   public boolean hasUpdatesFor(NodeSnapshot node) {
-    return !PnOperations.of(node.state()).covers(PnOperations.carried(message));
+    return !node.state().history().covers(PnOperations.carried(message));
   }
 }

@@ -97,9 +97,9 @@ public record NodeSnapshot(
 
   /// Whether all of the node's own operations are known to be durable.
   public boolean isDurable() {
-    var own = PnOperations.of(state).tally(actor);
+    var own = state.history().tally(actor);
     return logTail.stream()
-        .anyMatch(record -> PnOperations.of(record.changed()).tally(actor).covers(own));
+        .anyMatch(record -> record.changed().history().tally(actor).covers(own));
   }
 
   /// Whether the node's log was corrupted, deleted or replaced while the node was down.
@@ -114,7 +114,7 @@ public record NodeSnapshot(
   NodeSnapshot withDurableState() {
     return withState(
         logTail.stream()
-            .map(record -> PnOperations.of(record.changed()))
+            .map(record -> record.changed().history())
             .reduce(PnCounter.empty(), PnCounter::merge));
   }
 
@@ -144,7 +144,7 @@ public record NodeSnapshot(
   }
 
   public BuggyState buggyState() {
-    return new BuggyState(PnOperations.of(state), writtenNanos == null ? 0 : writtenNanos);
+    return new BuggyState(state.history(), writtenNanos == null ? 0 : writtenNanos);
   }
 
   public boolean isExternal() {

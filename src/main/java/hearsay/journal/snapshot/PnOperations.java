@@ -16,24 +16,13 @@ import java.util.TreeMap;
 public final class PnOperations {
   private PnOperations() {}
 
-  /// Returns [ReplicaState#history], which is empty for a versioned counter.
-  public static PnCounter of(ReplicaState state) {
-    return state.history();
-  }
-
-  public static PnCounter of(Map<ActorId, Tally> operations) {
-    var state = PnCounter.empty();
-    for (var entry : operations.entrySet()) {
-      if (!entry.getValue().equals(Tally.ZERO)) {
-        state = state.merge(PnCounter.of(entry.getKey(), entry.getValue()));
-      }
-    }
-    return state;
-  }
+public static PnCounter of(Map<ActorId, Tally> operations) {
+return PnCounter.of(new TreeMap<>(operations));
+}
 
   /// Returns the PN-counter entry that the operation changed; empty for a versioned counter.
   public static PnCounter totals(JournalEvent.OperationsApplied operation) {
-    return of(operation.after()).deltaSince(of(operation.before()));
+    return operation.after().history().deltaSince(operation.before().history());
   }
 
   /// Returns the totals in a message. An operation holds no totals; see [Message#operations].
@@ -64,7 +53,7 @@ public final class PnOperations {
   public static PnCounter join(Collection<NodeSnapshot> nodes) {
     var joined = PnCounter.empty();
     for (var node : nodes) {
-      var state = of(node.state());
+      var state = node.state().history();
       // Most states are equal, so most merges can be skipped.
       joined = isSame(joined, state) ? joined : joined.merge(state);
     }

@@ -29,8 +29,8 @@ final class IgnoredUpdates {
         return pair.equals(event.after());
       }
       var entries = PnOperations.carried(message);
-      return PnOperations.of(event.after()).covers(entries)
-          && !PnOperations.of(event.before()).covers(entries);
+      return event.after().history().covers(entries)
+          && !event.before().history().covers(entries);
     }
   }
 

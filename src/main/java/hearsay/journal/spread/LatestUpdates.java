@@ -124,7 +124,7 @@ public final class LatestUpdates {
     var operations =
         PnOperations.byNode(
             PnOperations.missing(
-                PnOperations.of(delivered.before()), PnOperations.of(delivered.after())));
+                delivered.before().history(), delivered.after().history()));
     spreads().forEach(spread -> operations.remove(spread.origin()));
     if (!operations.isEmpty()) {
       tracked.clear();

@@ -72,7 +72,7 @@ sealed interface OperationTracker {
     }
 
     boolean isHeldBy(ReplicaState state) {
-      return PnOperations.of(state).covers(totals);
+      return state.history().covers(totals);
     }
   }
 

@@ -140,7 +140,7 @@ final class SpreadFold {
         ? node.equals(operation.node())
         : event instanceof JournalEvent.FrameDelivered delivered
             && delivered.link().to().equals(operation.node())
-            && !PnOperations.of(delivered.after()).covers(totals);
+            && !delivered.after().history().covers(totals);
   }
 
   private boolean isForwarded(long atNanos, JournalEvent.FrameSent sent) {

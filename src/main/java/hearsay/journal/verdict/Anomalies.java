@@ -127,7 +127,7 @@ public final class Anomalies {
             && !isMasked
             && PnOperations.stored(now)
                 .merge(PnOperations.inFlight(now))
-                .covers(PnOperations.of(now.confirmedState()))
+                .covers(now.confirmedState().history())
         ? PnOperations.byNode(lost)
         : Map.of();
   }

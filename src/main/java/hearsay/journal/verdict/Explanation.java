@@ -96,7 +96,7 @@ public record Explanation(List<Missing> missing, List<Disagreement> disagreement
     var acknowledged = PnOperations.of(snapshot.operations().acknowledged());
     var together = new LinkedHashMap<Map.Entry<String, Tally>, List<String>>();
     for (var node : snapshot.running()) {
-      PnOperations.byNode(PnOperations.missing(acknowledged, PnOperations.of(node.state())))
+      PnOperations.byNode(PnOperations.missing(acknowledged, node.state().history()))
           .forEach((of, excess) ->
               together
                   .computeIfAbsent(Map.entry(of, excess), any -> new ArrayList<>())

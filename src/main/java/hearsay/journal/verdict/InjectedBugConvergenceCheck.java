@@ -55,7 +55,7 @@ record InjectedBugConvergenceCheck(
 
   private boolean isOvercounted(NodeSnapshot node) {
     var acknowledged = snapshot.operations().acknowledged();
-    var state = PnOperations.of(node.state());
+    var state = node.state().history();
     for (int i = 0; i < state.size(); i++) {
       if (!acknowledged.getOrDefault(state.actorAt(i), Tally.ZERO).covers(state.tallyAt(i))) {
         return true;
@@ -111,9 +111,9 @@ record InjectedBugConvergenceCheck(
   }
 
   private static boolean hasUpdatesOf(NodeSnapshot node, NodeSnapshot sender) {
-    return PnOperations.of(node.state())
+    return node.state().history()
         .covers(
-            PnCounter.of(sender.actor(), PnOperations.of(sender.state()).tally(sender.actor())));
+            PnCounter.of(sender.actor(), sender.state().history().tally(sender.actor())));
   }
 
   private Verdict diverged() {

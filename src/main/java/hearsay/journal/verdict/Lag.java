@@ -90,7 +90,7 @@ public record Lag(
     }
     var byNode = new HashMap<String, Lag>();
     for (var side : groups) {
-      var own = among(Stream.concat(members(side, snapshot), upstream(side, snapshot)).toList());
+      var own = among(Stream.concat(snapshot.members(side), upstream(side, snapshot)).toList());
       side.members().forEach(node -> byNode.put(node, own));
     }
     return new Lag(snapshot, merged, available, behind, byNode);
@@ -129,7 +129,7 @@ public record Lag(
   /// Returns the updates that a side has, if it lacks any of the [#existing] ones.
   public Optional<UpdateSet> heldIfLacking(Group side) {
     return !snapshot.rule().type().hasHistory() || side.members().stream().allMatch(this::isBehind)
-        ? Optional.of(snapshot.knowledge().applied(members(side, snapshot).toList()))
+        ? Optional.of(snapshot.knowledge().applied(snapshot.members(side).toList()))
             .filter(held -> !held.containsAll(existing()))
         : Optional.empty();
   }
@@ -152,7 +152,7 @@ public record Lag(
   }
 
   private static boolean isUpToDate(Group side, ClusterSnapshot snapshot) {
-    var members = members(side, snapshot).toList();
+    var members = snapshot.members(side).toList();
     if (!haveOneState(members)) {
       return false;
     }
@@ -167,17 +167,13 @@ public record Lag(
     return nodes.stream().map(it -> it.state().hash()).distinct().limit(2).count() == 1;
   }
 
-  private static Stream<NodeSnapshot> members(Group side, ClusterSnapshot snapshot) {
-    return side.members().stream().flatMap(name -> snapshot.node(name).stream());
-  }
-
   /// Returns the nodes of other sides that reach a side over one-way links.
   private static Stream<NodeSnapshot> upstream(Group side, ClusterSnapshot snapshot) {
     return side.reachableFrom().isEmpty()
         ? Stream.empty()
         : snapshot.groups().stream()
             .filter(other -> side.reachableFrom().contains(other.index()))
-            .flatMap(other -> members(other, snapshot));
+            .flatMap(other -> snapshot.members(other));
   }
 
   private static Lag ofHistories(ClusterSnapshot snapshot, List<NodeSnapshot> running) {

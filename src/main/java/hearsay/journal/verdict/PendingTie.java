@@ -54,7 +54,7 @@ public record PendingTie(OperationSet updates) {
 
   private static OperationSet pendingOn(Group side, ClusterSnapshot now) {
     var lineages = now.operations().lineages();
-    var nodes = side.members().stream().flatMap(name -> now.node(name).stream()).toList();
+    var nodes = now.members(side).toList();
     var held = highest(nodes, lineages);
     var tied = new HashSet<>(held.values());
     if (tied.size() < 2) {

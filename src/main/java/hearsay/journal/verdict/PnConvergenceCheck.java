@@ -34,7 +34,7 @@ final class PnConvergenceCheck {
   }
 
   Verdict check() {
-    return running.stream().allMatch(node -> isSame(PnOperations.of(node.state()), total))
+    return running.stream().allMatch(node -> isSame(node.state().history(), total))
         ? checkAgreement()
         : checkDifference();
   }
@@ -85,7 +85,7 @@ final class PnConvergenceCheck {
     }
     var full =
         running.stream()
-            .filter(node -> PnOperations.of(node.state()).size() >= ActorLimit.MAX_ACTORS)
+            .filter(node -> node.state().history().size() >= ActorLimit.MAX_ACTORS)
             .map(NodeSnapshot::name)
             .toList();
     return full.isEmpty() ? lag.spreading() : new Verdict.Full(full);
@@ -109,7 +109,7 @@ final class PnConvergenceCheck {
       var holder = "";
       for (var node : crashed) {
         var more =
-            PnOperations.minus(PnOperations.of(node.state()).tally(actor), total.tally(actor));
+            PnOperations.minus(node.state().history().tally(actor), total.tally(actor));
         boolean isOwn = node.name().equals(actor.name()) && size(more) == size(best);
         if (size(more) > size(best) || (isOwn && size(more) > 0)) {
           best = more;

@@ -1,5 +1,8 @@
 package hearsay.journal.verdict;
 
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.stream.Collectors;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.Lineages;
@@ -35,7 +38,7 @@ final class VersionedConvergenceCheck {
   }
 
   Verdict check() {
-    int heard = (int) running.stream().filter(node -> top.contains(stateOf(node))).count();
+    int heard = (int) running.stream().filter(this::isAtTop).count();
     if (isHigherInFlight()) {
       return spreading();
     }
@@ -86,7 +89,7 @@ final class VersionedConvergenceCheck {
     var groups = snapshot.groups();
     var topGroups = new BitSet();
     for (int place = 0; place < groups.size(); place++) {
-      topGroups.set(place, groups.get(place).members().stream().anyMatch(this::isAtTop));
+      topGroups.set(place, snapshot.members(groups.get(place)).anyMatch(this::isAtTop));
     }
     if (top.size() > 1 && isColliding(groups)) {
       return stuck();
@@ -122,12 +125,8 @@ final class VersionedConvergenceCheck {
   private boolean isColliding(List<Group> groups) {
     var statesOf = new HashMap<Integer, Set<VersionedCounter>>();
     for (var group : groups) {
-      var states = new HashSet<VersionedCounter>();
-      group
-          .members()
-          .forEach(name -> snapshot.node(name).ifPresent(node -> states.add(stateOf(node))));
-      states.retainAll(top);
-      statesOf.put(group.index(), states);
+      var states = snapshot.members(group).map(VersionedConvergenceCheck::stateOf);
+statesOf.put(group.index(), states.filter(top::contains).collect(Collectors.toSet()));
     }
     for (var group : groups) {
       var met = new HashSet<>(statesOf.getOrDefault(group.index(), Set.of()));
@@ -140,9 +139,9 @@ final class VersionedConvergenceCheck {
     return false;
   }
 
-  private boolean isAtTop(String name) {
-    return snapshot.node(name).map(node -> top.contains(stateOf(node))).orElse(false);
-  }
+private boolean isAtTop(NodeSnapshot node) {
+return top.contains(stateOf(node));
+}
 
   private Verdict cutOff(PartitionAnalysis cut) {
     var held =
@@ -179,19 +178,9 @@ final class VersionedConvergenceCheck {
     return node.state() instanceof VersionedCounter state ? state : VersionedCounter.ZERO;
   }
 
-  private static Set<VersionedCounter> top(List<NodeSnapshot> running) {
-    var top = new HashSet<VersionedCounter>();
-    var highest = VersionedCounter.ZERO;
-    for (var node : running) {
-      var state = stateOf(node);
-      if (highest.adopts(state)) {
-        highest = state;
-        top.clear();
-      }
-      if (!state.adopts(highest)) {
-        top.add(state);
-      }
-    }
-    return top;
-  }
+private static Set<VersionedCounter> top(List<NodeSnapshot> running) {
+var states = running.stream().map(VersionedConvergenceCheck::stateOf).toList();
+var highest = Collections.max(states, Comparator.comparing(VersionedCounter::version));
+return states.stream().filter(state -> !state.adopts(highest)).collect(Collectors.toSet());
+}
 }

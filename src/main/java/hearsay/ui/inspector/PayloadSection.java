@@ -67,8 +67,8 @@ record PayloadSection(
     entries.forEach((actor, tally) -> rows.add(entry(actor, tally)));
     if (delivery != null) {
       // A buggy merge can drop entries that the message does not contain.
-      var after = PnOperations.of(delivery.after());
-      PnOperations.missing(after, PnOperations.of(delivery.before())).keySet().stream()
+      var after = delivery.after().history();
+      PnOperations.missing(after, delivery.before().history()).keySet().stream()
           .filter(actor -> entries.tally(actor).equals(Tally.ZERO))
           .forEach(actor -> rows.add(entry(actor, after.tally(actor))));
     }
@@ -119,7 +119,7 @@ record PayloadSection(
     if (!isChanged) {
       return TEXTS.get(had.covers(sent) ? "carried.entry.known" : "carried.entry.refused");
     }
-    var dropped = PnOperations.minus(had, PnOperations.of(delivery.after()).tally(actor));
+    var dropped = PnOperations.minus(had, delivery.after().history().tally(actor));
     if (!dropped.equals(Tally.ZERO)) {
       return TEXTS.get("carried.entry.dropped", NodeNames.signed(dropped));
     }

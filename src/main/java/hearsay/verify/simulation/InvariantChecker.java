@@ -102,9 +102,9 @@ final class InvariantChecker {
   /// the `published` total.
   void acknowledged(ActorId actor, Tally more, boolean isLogged) {
     var account = account(actor);
-    account.acknowledged = sum(account.acknowledged, more);
+    account.acknowledged = PnOperations.plus(account.acknowledged, more);
     if (!isLogged) {
-      account.published = sum(account.published, more);
+      account.published = PnOperations.plus(account.published, more);
       account.submitted = account.submitted.max(account.published);
     }
   }
@@ -114,24 +114,18 @@ final class InvariantChecker {
   }
 
   void promised(ActorId actor, CounterState state) {
-    var entries = Counters.entries(state);
-    if (entries != null) {
-      var account = account(actor);
-      account.submitted = account.submitted.max(entries.tally(actor));
-    }
-  }
+var account = account(actor);
+account.submitted = account.submitted.max(state.history().tally(actor));
+}
 
   void durable(ActorId actor, CounterState state) {
-    var entries = Counters.entries(state);
-    if (entries != null) {
-      var account = account(actor);
-      account.published = account.published.max(entries.tally(actor));
-    }
-  }
+var account = account(actor);
+account.published = account.published.max(state.history().tally(actor));
+}
 
   /// Records a node's change of replica ID and checks the operations carried over to the new ID.
   void renewed(ActorId before, ActorId after, CounterState state) {
-    var moved = PnOperations.of(state).tally(after);
+    var moved = state.history().tally(after);
     var old = account(before);
     old.mayBeLost = true;
     check(
@@ -214,19 +208,11 @@ final class InvariantChecker {
 
   /// Checks that a merge did not change the node's own entry, unless the node took a new replica
   /// ID.
-  void checkMerge(ActorId actor, CounterState before, CounterState after) {
-    var then = Counters.entries(before);
-    var now = Counters.entries(after);
-    if (then != null && now != null) {
-      check(
-          Invariant.HONESTY,
-          now.tally(actor).equals(then.tally(actor)),
-          "%s receives %s for its own entry, has only %s, and keeps its replica ID",
-          actor,
-          now.tally(actor),
-          then.tally(actor));
-    }
-  }
+void checkMerge(ActorId actor, CounterState before, CounterState after) {
+var then = before.history().tally(actor);
+var now = after.history().tally(actor);
+check(Invariant.HONESTY, now.equals(then), "%s receives %s for its own entry, has only %s, and keeps its replica ID", actor, now, then);
+}
 
   void checkEffectOrder(List<Effect> checkEffectOrder) {
     int turn = 0;
@@ -249,7 +235,7 @@ final class InvariantChecker {
 
   void checkChange(String node, CounterState before, CounterState after) {
     switch (after) {
-      case PnCounter now -> checkChange(node, PnOperations.of(before), now);
+      case PnCounter now -> checkChange(node, before.history(), now);
       case VersionedCounter now -> {
         check(
             Invariant.MEMORY,
@@ -329,7 +315,4 @@ final class InvariantChecker {
     return lost;
   }
 
-  private static Tally sum(Tally a, Tally b) {
-    return new Tally(a.increments() + b.increments(), a.decrements() + b.decrements());
-  }
 }

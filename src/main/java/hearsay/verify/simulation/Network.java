@@ -88,9 +88,7 @@ final class Network {
   /// Returns the merged state of all running nodes. The result is empty if the cluster uses the
   /// versioned counter.
   PnCounter mergedState() {
-    return states().stream()
-        .filter(PnCounter.class::isInstance)
-        .map(PnCounter.class::cast)
+    return states().stream().map(CounterState::history)
         .reduce(PnCounter.empty(), PnCounter::merge);
   }
 
@@ -173,12 +171,10 @@ final class Network {
   }
 
   private void close(Channel channel, Detail reason) {
-    if (channel.connection != 0) {
-      long connection = channel.connection;
-      channel.connection = 0;
-      recorder.add(() -> new JournalEvent.SocketClosed(channel.link, connection, reason));
-    }
-  }
+long connection = channel.connection;
+channel.connection = 0;
+recorder.add(() -> new JournalEvent.SocketClosed(channel.link, connection, reason));
+}
 
   private void notifyLater(Machine machine, Event event) {
     if (!settings.failsSilently() && machine.isRunning()) {

@@ -78,7 +78,7 @@ public record Slice(int colour, double from, double to) {
   }
 
   private static List<Share> shares(List<ReplicaState> states) {
-    int largest = states.stream().mapToInt(it -> PnOperations.of(it).size()).max().orElse(0);
+    int largest = states.stream().mapToInt(it -> it.history().size()).max().orElse(0);
     var shares = new ArrayList<Share>();
     if (largest == 0 || (long) states.size() * Math.max(largest, states.size()) > MAX_COMPARED) {
       var versions = states.stream().mapToDouble(it -> it.version().doubleValue()).toArray();
@@ -86,7 +86,7 @@ public record Slice(int colour, double from, double to) {
     } else {
       var updates = new HashMap<ActorId, double[]>();
       for (var i = 0; i < states.size(); i++) {
-        var state = PnOperations.of(states.get(i));
+        var state = states.get(i).history();
         for (var entry = 0; entry < state.size(); entry++) {
           updates.computeIfAbsent(state.actorAt(entry), _ -> new double[states.size()])[i] =
               (double) state.incrementsAt(entry) + state.decrementsAt(entry);

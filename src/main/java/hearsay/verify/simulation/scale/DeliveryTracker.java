@@ -24,7 +24,7 @@ final class DeliveryTracker {
   }
 
   void stateChanged(int node, int sender, CounterState after) {
-    if (hops[node] == NEVER && PnOperations.of(after).tally(actor).increments() >= total) {
+    if (hops[node] == NEVER && after.history().tally(actor).increments() >= total) {
       hops[node] = hops[sender] + 1;
     }
   }

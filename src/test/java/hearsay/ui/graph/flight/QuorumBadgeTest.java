@@ -20,14 +20,14 @@ class QuorumBadgeTest {
   @Test
   void aWriteCoversTheGossipThatTravelsWithIt() {
     story.send("n3", "n1");
-    story.send("n3", "n1", new Message.Write(1, PnOperations.of(story.node("n3").state())));
+    story.send("n3", "n1", new Message.Write(1, story.node("n3").state().history()));
 
     assertThat(figures()).startsWith(Texts.of(Description.class, "rows").get("write"), "1");
   }
 
   @Test
   void repliesHaveBadgesEvenIfTheyChangeNothing() {
-    var state = PnOperations.of(story.tell("n3", "n2").node("n2").state());
+    var state = story.tell("n3", "n2").node("n2").state().history();
     story.send("n1", "n3", new Message.WriteAck(1));
     story.send("n2", "n1", new Message.ReadReply(2, state.hash(), state));
 

@@ -281,11 +281,11 @@ final class ClaimChecker {
   }
 
   private static List<PnCounter> states(ClusterSnapshot now) {
-    return now.running().stream().map(node -> PnOperations.of(node.state())).distinct().toList();
+    return now.running().stream().map(node -> node.state().history()).distinct().toList();
   }
 
   private static PnCounter confirmed(ClusterSnapshot now) {
-    return PnOperations.of(now.confirmedState());
+    return now.confirmedState().history();
   }
 
   private static PnCounter kept(ClusterSnapshot now) {

@@ -141,7 +141,7 @@ public final class CounterNarrator implements DataNarrator {
     var lost = convergence.unconfirmedLost();
     return now.node(down)
         .filter(_ -> !lost.isEmpty())
-        .filter(node -> !PnOperations.stored(now).covers(PnOperations.of(node.state())))
+        .filter(node -> !PnOperations.stored(now).covers(node.state().history()))
         .map(_ -> new CounterClaim.UnconfirmedLost(lost));
   }
 

@@ -86,7 +86,7 @@ public final class MergeText {
             && state.version().equals(updates.increments().add(updates.decrements()));
     var hasUnconfirmed =
         now.requests().unknown() + now.requests().pending() > 0
-            && !PnOperations.of(now.confirmedState()).covers(state);
+            && !now.confirmedState().history().covers(state);
     return isComplete
         ? TEXTS.get(hasUnconfirmed ? "merge.unconfirmed" : "merge.complete", merged)
         : merged;
@@ -106,7 +106,7 @@ public final class MergeText {
           UpdateSummary.sentence(
               "merge.overwrite", receiver, pair(delivery.before()), pair(delivery.after())));
     }
-    var before = PnOperations.of(delivery.before());
+    var before = delivery.before().history();
     var carried = PnOperations.carried(message);
     var isPlainMerge = isChange || delivery.reception() == Reception.KNEW;
     if (carried.isEmpty() || !isPlainMerge || !before.merge(carried).equals(delivery.after())) {

@@ -277,7 +277,7 @@ final class SpreadText {
             .anyMatch(it ->
                 it.name().equals(node)
                     && !totals.isEmpty()
-                    && PnOperations.of(it.state()).covers(totals));
+                    && it.state().history().covers(totals));
   }
 
   /// Whether a node mistakes the update for a duplicate, because the originating node lost its
@@ -287,7 +287,7 @@ final class SpreadText {
         && now.node(node)
             .filter(NodeSnapshot::isRunning)
             .filter(
-                it -> PnOperations.of(it.state()).covers(PnOperations.totals(spread.operation())))
+                it -> it.state().history().covers(PnOperations.totals(spread.operation())))
             .isPresent();
   }
 
