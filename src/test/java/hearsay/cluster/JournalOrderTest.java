@@ -121,11 +121,7 @@ class JournalOrderTest {
       case Message.Digest(var summary) -> checkVersion(entry, summary, sender);
       case Message.DigestAck(var summary) -> checkVersion(entry, summary, sender);
       case Message.Prune _, Message.Graft _, Message.OfRounds _, Message.Quorum _ -> 0;
-      case Message.CartPull _,
-          Message.CartPush _,
-          Message.CustomCounter _,
-          Message.OfOperations _ ->
-          throw new AssertionError("not a counter");
+      case Message.Whole _, Message.OfOperations _ -> throw new AssertionError("not a counter");
     };
   }
 

@@ -7,17 +7,8 @@ import java.util.function.Predicate;
 
 /// Peer selection for an anti-entropy round: a few members of the `PeerView`, and occasionally a
 /// non-member or a peer that the failure detector considers gone.
-final class AntiEntropyTargets {
+record AntiEntropyTargets(PeerTable peers, PeerView view, AntiEntropyRound round) {
 
-  private final PeerTable peers;
-  private final PeerView view;
-  private final AntiEntropyRound round;
-
-  AntiEntropyTargets(PeerTable peers, PeerView view, AntiEntropyRound round) {
-    this.peers = peers;
-    this.view = view;
-    this.round = round;
-  }
 
   /// Returns a mutable random sample of the active `PeerView` members and the suspected peers. The
   /// sample includes an active member if possible. During a partition, a purely random sample might

@@ -248,18 +248,8 @@ public sealed interface Message {
     }
   }
 
-  sealed interface Cart extends Whole {
-    @Override
-    CartState state();
-  }
-
-  sealed interface CustomCounter extends Whole {
-    @Override
-    CustomCounterState state();
-  }
-
   /// A message that carries the sender's whole cart and asks for a [CartPush] in reply.
-  record CartPull(CartState state) implements Cart {
+  record CartPull(CartState state) implements Whole {
     @Override
     public MessageKind kind() {
       return MessageKind.CART_PULL;
@@ -267,7 +257,7 @@ public sealed interface Message {
   }
 
   /// A message that carries the sender's whole cart.
-  record CartPush(CartState state) implements Cart {
+  record CartPush(CartState state) implements Whole {
     @Override
     public MessageKind kind() {
       return MessageKind.CART_PUSH;
@@ -275,7 +265,7 @@ public sealed interface Message {
   }
 
   /// A message that carries the sender's custom counter and asks for a [CounterPush] in reply.
-  record CounterPull(CustomCounterState state) implements CustomCounter {
+  record CounterPull(CustomCounterState state) implements Whole {
     @Override
     public MessageKind kind() {
       return MessageKind.COUNTER_PULL;
@@ -283,7 +273,7 @@ public sealed interface Message {
   }
 
   /// A message that carries the sender's custom counter.
-  record CounterPush(CustomCounterState state) implements CustomCounter {
+  record CounterPush(CustomCounterState state) implements Whole {
     @Override
     public MessageKind kind() {
       return MessageKind.COUNTER_PUSH;

@@ -1,5 +1,6 @@
 package hearsay.engine.protocol;
 
+import hearsay.engine.crdt.WholeState;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
@@ -30,8 +31,7 @@ public final class MessageWeight {
       case Message.Quorum quorum -> of(quorum.entries());
       case Message.Prune(var actors) -> of(actors);
       case Message.Graft(var actors) -> of(actors);
-      case Message.Cart cart -> of(cart.state());
-      case Message.CustomCounter counter -> of(counter.state());
+      case Message.Whole whole -> of(whole.state());
       case Message.OfOperations its ->
           its.vectors().stream().mapToInt(vector -> BYTES_PER_ACTOR + of(vector)).sum();
     };
@@ -52,30 +52,26 @@ public final class MessageWeight {
           Message.OfOperations _ ->
           BYTES_PER_ENTRY * message.size();
       case Message.Prune _ -> received(message);
-      case Message.Cart cart -> of(cart.state());
-      case Message.CustomCounter counter -> of(counter.state());
+      case Message.Whole whole -> of(whole.state());
     };
   }
 
-  private static int of(CartState cart) {
-    int view =
-        switch (cart.view().basis()) {
-          case Basis.None _, Basis.Timestamp _ -> 0;
-          case Basis.Printed(var text) -> text.length();
-          case Basis.Siblings(var siblings) ->
-              siblings.stream().mapToInt(sibling -> BYTES_PER_ACTOR + of(sibling.vector())).sum();
-          case Basis.Dots(var dots, var seen) ->
-              dots.stream().mapToInt(dot -> of(dot.replica())).sum() + of(seen);
-        };
-    return of(cart.history()) + cart.payload().length() + view;
-  }
+private static int of(WholeState state) {
+int rest = switch (state) {
+case CartState cart -> of(cart.view().basis());
+case CustomCounterState counter -> of(counter.updates()) + counter.text().length();
+};
+return of(state.history()) + state.payload().length() + rest;
+}
 
-  private static int of(CustomCounterState state) {
-    return of(state.history())
-        + of(state.updates())
-        + state.payload().length()
-        + state.text().length();
-  }
+private static int of(Basis basis) {
+return switch (basis) {
+case Basis.None _, Basis.Timestamp _ -> 0;
+case Basis.Printed(var text) -> text.length();
+case Basis.Siblings(var siblings) -> siblings.stream().mapToInt(sibling -> BYTES_PER_ACTOR + of(sibling.vector())).sum();
+case Basis.Dots(var dots, var seen) -> dots.stream().mapToInt(dot -> of(dot.replica())).sum() + of(seen);
+};
+}
 
   private static int of(PnCounter entries) {
     int weight = 0;

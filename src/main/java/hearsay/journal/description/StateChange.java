@@ -37,9 +37,7 @@ public final class StateChange {
 
   /// Returns the payload of a message that carries a whole state, and otherwise null.
   public static @Nullable String payload(Message message) {
-    return message instanceof Message.Cart cart
-        ? cart.state().payload()
-        : message instanceof Message.CustomCounter counter ? counter.state().payload() : null;
+    return message instanceof Message.Whole whole ? whole.state().payload() : null;
   }
 
   private static @Nullable String payload(ReplicaState state) {

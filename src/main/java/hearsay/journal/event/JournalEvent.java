@@ -363,6 +363,19 @@ public sealed interface JournalEvent {
     public List<Handling> handlings() {
       return handled == null ? List.of() : handled;
     }
+
+/// Returns the operations that had the outcome, in order.
+public List<StampedOperation> operations(Handling.Outcome outcome) {
+return handlings().stream().filter(it -> it.outcome() == outcome).map(Handling::operation).toList();
+}
+
+/// Whether the message was a duplicate, released operations or resent new ones. Rounds with
+/// several peers often resend the same operations, so a redundant resend is routine.
+public boolean isRemarkable() {
+return kind == MessageKind.RESEND
+? !operations(Handling.Outcome.DELIVERED).isEmpty()
+: !operations(Handling.Outcome.RELEASED).isEmpty() || !operations(Handling.Outcome.DISCARDED).isEmpty();
+}
   }
 
   record FrameLost(FrameKey frame, Link link, Detail reason) implements FrameEvent {}

@@ -12,7 +12,6 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
 import hearsay.journal.event.CartNames;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.landing.Landing.Outcome;
 import java.util.Collection;
@@ -45,7 +44,7 @@ public final class LandingWords {
   }
 
   private static String handled(FrameDelivered delivery) {
-    var released = Handlings.of(delivery, Handling.Outcome.RELEASED).size();
+    var released = delivery.operations(Handling.Outcome.RELEASED).size();
     if (released > 0) {
       return TEXTS.get("released", released);
     } else if (delivery.handlings().stream().anyMatch(Handling::isApplied)) {

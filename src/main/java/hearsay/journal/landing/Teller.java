@@ -1,6 +1,5 @@
 package hearsay.journal.landing;
 
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NetworkChanges;
@@ -207,7 +206,7 @@ final class Teller {
 
   private static boolean isRemarkable(Transit message) {
     var delivery = message.delivery();
-    return delivery != null && Handlings.isRemarkable(delivery);
+    return delivery != null && delivery.isRemarkable();
   }
 
   private Rank rank(Told told) {

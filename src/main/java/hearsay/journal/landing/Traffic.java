@@ -9,7 +9,6 @@ import hearsay.engine.crdt.WholeState;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Lineage;
@@ -194,7 +193,7 @@ final class Traffic {
           isTaken
               || delivery.reception() == Reception.CHANGED
               || waits
-              || Handlings.isRemarkable(delivery);
+              || delivery.isRemarkable();
       transit.held = delivery.before();
       end(
           transit,

@@ -4,7 +4,6 @@ import hearsay.engine.crdt.Handling;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.node.peer.Reception;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -56,7 +55,7 @@ final class RumourFold {
       }
       case JournalEvent.FrameDelivered delivered
           when operation != null
-              && Handlings.of(delivered, Handling.Outcome.BUFFERED).contains(operation) ->
+              && delivered.operations(Handling.Outcome.BUFFERED).contains(operation) ->
           bufferedAt.put(delivered.link().to(), delivered);
       case JournalEvent.Paused _, JournalEvent.Resumed _, JournalEvent.PaceChanged _ ->
           watch.change(entry);

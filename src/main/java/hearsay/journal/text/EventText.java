@@ -1,5 +1,6 @@
 package hearsay.journal.text;
 
+import hearsay.journal.event.TraceNote;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
@@ -258,7 +259,7 @@ public final class EventText {
 
   private static String applied(JournalEvent.OperationsApplied applied) {
     if (applied.note() != null) {
-      return TraceNoteText.localEvent(applied, applied.note());
+      return withReason(applied.node(), traced(applied.note()));
     }
     var update = applied.update();
     var what =
@@ -272,6 +273,15 @@ public final class EventText {
           TEXTS.get("operation.cart", applied.node(), what, CartNames.items(cart.items()));
     };
   }
+
+/// Describes an imported event in the trace's own words.
+private static String traced(TraceNote note) {
+if (note.value() == null) {
+return note.text();
+}
+var now = TEXTS.get("trace.value", note.value().toString());
+return note.text().isEmpty() ? now : note.text() + ", " + now;
+}
 
   private static String clock(JournalEvent.ClockChanged changed) {
     long millis = changed.offsetMillis();

@@ -10,7 +10,6 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.FrameKey;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
 import java.util.ArrayList;
@@ -23,7 +22,8 @@ public final class FrameText {
 
   static String sent(JournalEvent.FrameSent sent) {
     if (sent.note() != null) {
-      return TraceNoteText.sent(sent.link(), sent.note());
+      var text = TEXTS.get("trace.sent", sent.link().from(), sent.link().to());
+return EventText.withReason(text, sent.note().text());
     }
     return TEXTS.get(
         "frame.sent", sent.link().from(), sent.link().to(), content(sent.message()), sent.bytes());
@@ -45,11 +45,11 @@ public final class FrameText {
   }
 
   static String delivered(JournalEvent.FrameDelivered delivered) {
-    if (delivered.note() != null) {
-      return TraceNoteText.delivered(delivered.link(), delivered.note());
-    }
     var from = delivered.link().from();
-    var to = delivered.link().to();
+var to = delivered.link().to();
+if (delivered.note() != null) {
+return EventText.withReason(TEXTS.get("trace.delivered", to, from), delivered.note().text());
+}
     var kind = label(delivered.frame(), delivered.kind());
     if (delivered.reason().isEmpty() && !delivered.handlings().isEmpty()) {
       return handled(delivered, kind);
@@ -75,7 +75,7 @@ public final class FrameText {
     var parts = new ArrayList<String>();
     for (var outcome : Handling.Outcome.values()) {
       var operations =
-          Handlings.of(delivered, outcome).stream()
+          delivered.operations(outcome).stream()
               .map(it ->
                   TEXTS.get("handled.whose", it.author().name(), NodeNames.signed(it.tally())))
               .toList();

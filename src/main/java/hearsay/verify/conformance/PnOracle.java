@@ -265,9 +265,7 @@ final class PnOracle implements Oracle {
       }
       case Message.Pull _,
           Message.Push _,
-          Message.CartPull _,
-          Message.CartPush _,
-          Message.CustomCounter _,
+          Message.Whole _,
           Message.OfRounds _,
           Message.OfOperations _ ->
           throw new CaseFailedException(

@@ -7,19 +7,12 @@ import java.util.List;
 /// A peer becomes `SUSPECT` when a connection attempt fails or a probe times out, and `GONE` after
 /// [#FAILURES_UNTIL_GONE] consecutive failures. Any message from a peer makes the peer `ACTIVE`
 /// again. Silence counts as a failure only after a probe, because idle nodes send few messages.
-public final class FailureDetector {
+public record FailureDetector(PeerTable peers, long syncIntervalNanos) {
   static final int FAILURES_UNTIL_GONE = 3;
 
   /// The probe timeout, in sync intervals. It is long enough for a round trip on a slow link.
   private static final int TIMEOUT_INTERVALS = 2;
 
-  private final PeerTable peers;
-  private final long syncIntervalNanos;
-
-  public FailureDetector(PeerTable peers, long syncIntervalNanos) {
-    this.peers = peers;
-    this.syncIntervalNanos = syncIntervalNanos;
-  }
 
   /// Starts the peer's timeout, unless an earlier probe is still unanswered.
   public void probeSent(Peer peer, long nowNanos) {

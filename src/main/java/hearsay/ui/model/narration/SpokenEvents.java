@@ -6,7 +6,6 @@ import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.fault.LinkFaults;
 import hearsay.engine.node.peer.Reception;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
@@ -81,7 +80,7 @@ public final class SpokenEvents {
         spoken.changed.computeIfAbsent(faults, _ -> new LinkedHashSet<>()).add(link);
       } else if (event instanceof JournalEvent.FrameDelivered frame
           && frame.reception() == Reception.CHANGED
-          && !Handlings.isRemarkable(frame)) {
+          && !frame.isRemarkable()) {
         var update = update(frame);
         spoken.receivers.computeIfAbsent(update, _ -> new ArrayList<>()).add(frame.link().to());
       } else if (event instanceof JournalEvent.NodeStarted node && !node.isExternal()) {
@@ -202,7 +201,7 @@ public final class SpokenEvents {
       case JournalEvent.FrameDelivered delivered ->
           switch (delivered.reception()) {
             case CHANGED, REFUSED, BUFFERED -> true;
-            case KNEW, IGNORED -> Handlings.isRemarkable(delivered);
+            case KNEW, IGNORED -> delivered.isRemarkable();
           };
       // Failures repeat with every heartbeat, and the graph shows them.
       case JournalEvent.DiscoveryContacted contact ->

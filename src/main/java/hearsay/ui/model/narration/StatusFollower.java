@@ -2,7 +2,6 @@ package hearsay.ui.model.narration;
 
 import hearsay.journal.Journal;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.landing.Landings;
@@ -164,7 +163,7 @@ public final class StatusFollower {
 
   private static boolean isExplained(Arrival arrival) {
     if (arrival.delivery().handled() != null) {
-      return Handlings.isRemarkable(arrival.delivery());
+      return arrival.delivery().isRemarkable();
     }
     var message = arrival.message();
     return arrival.isChange()

@@ -127,7 +127,7 @@ class CartViewsPropertyTest {
         assertThat(arrow.outcome() == Arrow.Outcome.CHANGED)
             .as("seed %d: %s", seed, delivery)
             .isEqualTo(!before.payload().equals(after.payload()));
-        if (((Message.Cart) sent.message()).state().payload().equals(before.payload())) {
+        if (((Message.Whole) sent.message()).state().payload().equals(before.payload())) {
           assertThat(arrow.outcome()).as("seed %d", seed).isEqualTo(Arrow.Outcome.REDUNDANT);
           seen.add(before.equals(after) ? "nothing" : "history only");
         }

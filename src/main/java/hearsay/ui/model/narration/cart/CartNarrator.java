@@ -213,8 +213,8 @@ public final class CartNarrator implements DataNarrator {
 
   private Optional<Claim> merge(Arrival arrival) {
     var reasons =
-        arrival.message() instanceof Message.Cart message
-            ? CartMerge.reasons(now, arrival.delivery(), message.state())
+        arrival.message() instanceof Message.Whole whole && whole.state() instanceof CartState cart
+            ? CartMerge.reasons(now, arrival.delivery(), cart)
             : List.<CartReason>of();
     if (reasons.isEmpty()) {
       return Optional.empty();

@@ -4,7 +4,6 @@ import hearsay.engine.crdt.Handling.Outcome;
 import hearsay.engine.crdt.StampedOperation;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.description.Replicas;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
@@ -56,8 +55,8 @@ public record OperationFacts(Broadcasts broadcasts) {
   /// Says what a delivery did, unless it simply applied one new operation.
   Optional<OperationClaim> handled(FrameDelivered delivery) {
     var node = now().node(delivery.link().to()).orElseThrow();
-    var delivered = Handlings.of(delivery, Outcome.DELIVERED);
-    var released = named(Handlings.of(delivery, Outcome.RELEASED));
+    var delivered = delivery.operations(Outcome.DELIVERED);
+    var released = named(delivery.operations(Outcome.RELEASED));
     if (delivery.kind() == MessageKind.RESEND && !delivered.isEmpty()) {
       return Optional.of(new OperationClaim.Resent(delivery.link(), named(delivered), released));
     } else if (!released.isEmpty()) {
@@ -66,9 +65,9 @@ public record OperationFacts(Broadcasts broadcasts) {
     }
     return first(delivered)
         .flatMap(it -> repeated(node, it))
-        .or(() -> first(Handlings.of(delivery, Outcome.BUFFERED)).flatMap(it -> holds(node, it)))
+        .or(() -> first(delivery.operations(Outcome.BUFFERED)).flatMap(it -> holds(node, it)))
         .or(() ->
-            first(Handlings.of(delivery, Outcome.DISCARDED))
+            first(delivery.operations(Outcome.DISCARDED))
                 .map(it -> new OperationClaim.Discarded(node.name(), named(it))));
   }
 

@@ -1,7 +1,6 @@
 package hearsay.ui.model.narration.operations;
 
 import hearsay.engine.crdt.Handling.Outcome;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Step;
@@ -77,7 +76,7 @@ public record OperationNarrator(StatusInput situation, OperationFacts facts, Dat
       delivered().filter(it -> !it.equals(headline)).ifPresent(parts::add);
     } else if (headline instanceof OperationClaim.Premature early
         && step.move() instanceof Step.Deliver(var message, _)
-        && !Handlings.of(delivery, Outcome.DELIVERED).contains(early.effect().operation())) {
+        && !delivery.operations(Outcome.DELIVERED).contains(early.effect().operation())) {
       parts.add(new ManualClaim.Received(message, delivery.link()));
     }
     parts.add(new OperationClaim.Reason(headline));
