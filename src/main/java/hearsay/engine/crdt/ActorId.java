@@ -28,11 +28,13 @@ public final class ActorId implements Comparable<ActorId> {
   /// @param name the node's name, 1 to 255 bytes in UTF-8, without unpaired surrogates
   /// @param incarnation a random number, chosen whenever a node starts without its history
   public ActorId(String name, long incarnation) {
-    int bytes = utf8Length(name);
-    require(bytes >= 1 && bytes <= MAX_NAME_BYTES, "a node name must be 1 to 255 bytes in UTF-8");
+    var utf8 = name.getBytes(StandardCharsets.UTF_8);
+// An unpaired surrogate does not survive the round trip.
+boolean isEncodable = new String(utf8, StandardCharsets.UTF_8).equals(name);
+require(isEncodable && utf8.length >= 1 && utf8.length <= MAX_NAME_BYTES, "a node name must be 1 to 255 bytes in UTF-8");
     this.name = name;
     this.incarnation = incarnation;
-    var first = Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), Long.BYTES);
+    var first = Arrays.copyOf(utf8, Long.BYTES);
     this.prefix = ByteBuffer.wrap(first).getLong() + Long.MIN_VALUE;
   }
 
@@ -118,21 +120,4 @@ public final class ActorId implements Comparable<ActorId> {
     return Integer.compare(left.length(), right.length());
   }
 
-  /// Returns the text's length in UTF-8 bytes, or -1 if it has an unpaired surrogate.
-  private static int utf8Length(String text) {
-    int bytes = 0;
-    for (int i = 0; i < text.length(); i++) {
-      int codePoint = text.codePointAt(i);
-      if (codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE) {
-        return -1;
-      }
-      if (Character.isSupplementaryCodePoint(codePoint)) {
-        i++;
-        bytes += 4;
-      } else {
-        bytes += codePoint < 0x80 ? 1 : codePoint < 0x800 ? 2 : 3;
-      }
-    }
-    return bytes;
-  }
 }

@@ -1,5 +1,6 @@
 package hearsay.journal.causality;
 
+import java.util.SequencedMap;
 import hearsay.journal.event.EventOwner;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -21,13 +22,7 @@ public final class VectorClocks {
   public record Stamped(JournalEntry entry, String host, Map<String, Long> clock) {}
 
   private final LogicalClocks clocks = new LogicalClocks();
-  private final Map<FrameKey, Timestamp> frames =
-      new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<FrameKey, Timestamp> eldest) {
-          return size() > MAX_FRAMES;
-        }
-      };
+  private final SequencedMap<FrameKey, Timestamp> frames = new LinkedHashMap<>();
 
   /// Assigns a vector clock to the next entry, or returns empty if the entry belongs to no node.
   public Optional<Stamped> take(JournalEntry entry) {
@@ -42,6 +37,9 @@ public final class VectorClocks {
     var time = clocks.tick(host, brought == null ? List.of() : List.of(brought)).time();
     if (entry.event() instanceof JournalEvent.FrameSent sent) {
       frames.put(sent.frame(), time);
+if (frames.size() > MAX_FRAMES) {
+frames.pollFirstEntry();
+}
     }
     return new Stamped(entry, host, time.entries());
   }

@@ -1,5 +1,6 @@
 package hearsay.journal.spacetime;
 
+import java.util.SequencedMap;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import java.util.HashMap;
@@ -22,13 +23,7 @@ final class InFlightArrows {
   private static final long SWEEP_NANOS = 100_000_000L;
 
   private final Map<FrameKey, Arrow> inFlight = new HashMap<>();
-  private final Map<FrameKey, Arrow> recent =
-      new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<FrameKey, Arrow> eldest) {
-          return size() > MAX_RECENT;
-        }
-      };
+  private final SequencedMap<FrameKey, Arrow> recent = new LinkedHashMap<>();
   private long sweptNanos;
 
   void add(Arrow arrow) {
@@ -52,6 +47,9 @@ final class InFlightArrows {
   void ended(Arrow arrow) {
     inFlight.remove(arrow.key());
     recent.put(arrow.key(), arrow);
+if (recent.size() > MAX_RECENT) {
+recent.pollFirstEntry();
+}
   }
 
   /// Returns the messages whose outcome will never be recorded: those that are long overdue, and

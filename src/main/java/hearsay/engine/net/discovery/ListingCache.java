@@ -1,5 +1,6 @@
 package hearsay.engine.net.discovery;
 
+import java.util.SequencedMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -9,15 +10,7 @@ final class ListingCache {
   /// The number of peer list versions to cache. Clients may read different versions at once.
   private static final int CAPACITY = 8;
 
-  private final Map<Key, PeerListing> listings =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Key, PeerListing> eldest) {
-          return size() > CAPACITY;
-        }
-      };
+  private final SequencedMap<Key, PeerListing> listings = new LinkedHashMap<>();
 
   record Key(String server, String tag) {}
 
@@ -27,5 +20,8 @@ final class ListingCache {
 
   synchronized void keep(Key key, PeerListing listing) {
     listings.put(key, listing);
+if (listings.size() > CAPACITY) {
+listings.pollFirstEntry();
+}
   }
 }
