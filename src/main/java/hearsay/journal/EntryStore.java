@@ -1,9 +1,9 @@
 package hearsay.journal;
 
-import java.util.function.ToLongFunction;
 import hearsay.journal.event.JournalEntry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /// Segmented storage for a journal's entries. Entries are appended at the end and evicted from the
 /// front, one segment at a time. Not thread-safe.

@@ -148,18 +148,18 @@ public final class Journal {
 
   /// Returns a read-only copy of this journal up to position `end` (exclusive). The copy's
   /// snapshots are computed up front. Other threads may append during the call.
-public Journal recordedUntil(long end) {
-ClusterSnapshot first;
-List<JournalEntry> entries;
-foldLock.lock(); // excludes evictions, which would leave a gap after the base
-try {
-first = history.base();
-entries = JournalPages.forward(this, first.position(), end).toList();
-} finally {
-foldLock.unlock();
-}
-return recorded(first, entries, originMillis);
-}
+  public Journal recordedUntil(long end) {
+    ClusterSnapshot first;
+    List<JournalEntry> entries;
+    foldLock.lock(); // excludes evictions, which would leave a gap after the base
+    try {
+      first = history.base();
+      entries = JournalPages.forward(this, first.position(), end).toList();
+    } finally {
+      foldLock.unlock();
+    }
+    return recorded(first, entries, originMillis);
+  }
 
   /// Creates a read-only journal from a base snapshot and the entries that follow. All entries are
   /// replayed up front, at about 500,000 per second, so that later seeks are fast.
@@ -260,11 +260,11 @@ return recorded(first, entries, originMillis);
   }
 
   /// Returns the position just after the last entry recorded at or before a wall-clock time.
-public long positionAtWall(long wallMillis) {
-synchronized (appendLock) {
-return store.positionAfter(JournalEntry::wallMillis, wallMillis);
-}
-}
+  public long positionAtWall(long wallMillis) {
+    synchronized (appendLock) {
+      return store.positionAfter(JournalEntry::wallMillis, wallMillis);
+    }
+  }
 
   /// Appends an event and returns its journal position. Once the journal is full, one call in 1,024
   /// may also evict the oldest entries.

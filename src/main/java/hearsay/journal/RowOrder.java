@@ -1,6 +1,5 @@
 package hearsay.journal;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -27,19 +26,14 @@ public record RowOrder(List<String> order, Set<String> pinned, Set<String> hidde
     return Collections.unmodifiableSet(new TreeSet<>(names));
   }
 
-  private List<String> all(Collection<String> nodes) {
-    var places = new HashMap<String, Integer>();
-    order.forEach(node -> places.putIfAbsent(node, places.size()));
-    var all = new ArrayList<>(nodes);
-    all.sort(
-        Comparator.comparing((String node) -> !pinned.contains(node))
-            .thenComparing(node -> places.getOrDefault(node, Integer.MAX_VALUE)));
-    return all;
-  }
-
   /// Returns the visible nodes in top-to-bottom order.
   public List<String> shown(Collection<String> nodes) {
-    return all(nodes).stream().filter(node -> !hidden.contains(node)).toList();
+    var places = new HashMap<String, Integer>();
+    order.forEach(node -> places.putIfAbsent(node, places.size()));
+    var pinnedFirst =
+        Comparator.comparing((String node) -> !pinned.contains(node))
+            .thenComparing(node -> places.getOrDefault(node, Integer.MAX_VALUE));
+    return nodes.stream().filter(node -> !hidden.contains(node)).sorted(pinnedFirst).toList();
   }
 
   public RowOrder showingAll() {

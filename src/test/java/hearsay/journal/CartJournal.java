@@ -67,7 +67,8 @@ public final class CartJournal {
     var update = new Update(operation, actor, history.tally(actor).increments(), time);
     states.put(node, cart(history, merge.apply(before.payload(), update)));
     happens(new JournalEvent.OperationClicked(node, operation, entries().size()));
-    happens(new JournalEvent.OperationsApplied(node, 1, 0, before, state(node), null, update, null));
+    happens(
+        new JournalEvent.OperationsApplied(node, 1, 0, before, state(node), null, update, null));
   }
 
   public FrameKey send(String from, String to) {

@@ -116,7 +116,8 @@ public final class CustomJournal {
     var tally = operation.tally();
     happens(new JournalEvent.OperationClicked(node, operation, entries().size()));
     happens(
-        new JournalEvent.OperationsApplied(node, tally.increments(), tally.decrements(), before, state(node), null, update, null));
+        new JournalEvent.OperationsApplied(
+            node, tally.increments(), tally.decrements(), before, state(node), null, update, null));
   }
 
   private void deliver(String from, String to, boolean fails) {

@@ -66,7 +66,8 @@ public final class Story {
   /// A full mesh that is said to break a law; its nodes merge rightly all the same.
   public static Story mistaken(InjectedBug mistake, String... nodes) {
     var story = new Story(Rule.PN);
-    story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, mistake, null, null, null));
+    story.happens(
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, mistake, null, null, null));
     List.of(nodes).forEach(story::start);
     return story.happens(new JournalEvent.TopologyChanged("mesh", mesh(nodes)));
   }

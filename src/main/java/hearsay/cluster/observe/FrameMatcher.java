@@ -1,6 +1,5 @@
 package hearsay.cluster.observe;
 
-import hearsay.journal.event.ObservedEvents;
 import hearsay.base.text.Detail;
 import hearsay.engine.net.transport.FrameId;
 import hearsay.engine.net.transport.LossReason;
@@ -12,6 +11,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.ObservedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -123,8 +123,7 @@ public final class FrameMatcher {
 
   void delivered(FrameId id, Link link, NodeObservation.FrameHandled observation) {
     settle(id);
-    journal.append(
-        ObservedEvents.delivery(key(id), link, observation));
+    journal.append(ObservedEvents.delivery(key(id), link, observation));
     if (observation.reception() == Reception.CHANGED) {
       stateChanges.incrementAndGet();
     }

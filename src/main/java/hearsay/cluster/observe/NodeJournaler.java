@@ -1,6 +1,5 @@
 package hearsay.cluster.observe;
 
-import hearsay.journal.event.ObservedEvents;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
@@ -16,6 +15,7 @@ import hearsay.engine.runtime.NodeObserver;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.ObservedEvents;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -95,11 +95,11 @@ public final class NodeJournaler implements TransportObserver, NodeObserver {
     }
     for (var observation : observations) {
       var event = ObservedEvents.of(name, observation, names::of, /* aheadNanos= */ 0);
-if (event != null) {
-journal.append(event);
-} else if (cause != null && observation instanceof NodeObservation.FrameHandled handled) {
-matcher.delivered(cause, from(handled.from()), handled);
-}
+      if (event != null) {
+        journal.append(event);
+      } else if (cause != null && observation instanceof NodeObservation.FrameHandled handled) {
+        matcher.delivered(cause, from(handled.from()), handled);
+      }
     }
   }
 

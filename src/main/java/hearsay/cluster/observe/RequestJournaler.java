@@ -10,7 +10,6 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 

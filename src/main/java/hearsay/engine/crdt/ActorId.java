@@ -29,9 +29,11 @@ public final class ActorId implements Comparable<ActorId> {
   /// @param incarnation a random number, chosen whenever a node starts without its history
   public ActorId(String name, long incarnation) {
     var utf8 = name.getBytes(StandardCharsets.UTF_8);
-// An unpaired surrogate does not survive the round trip.
-boolean isEncodable = new String(utf8, StandardCharsets.UTF_8).equals(name);
-require(isEncodable && utf8.length >= 1 && utf8.length <= MAX_NAME_BYTES, "a node name must be 1 to 255 bytes in UTF-8");
+    // An unpaired surrogate does not survive the round trip.
+    boolean isEncodable = new String(utf8, StandardCharsets.UTF_8).equals(name);
+    require(
+        isEncodable && utf8.length >= 1 && utf8.length <= MAX_NAME_BYTES,
+        "a node name must be 1 to 255 bytes in UTF-8");
     this.name = name;
     this.incarnation = incarnation;
     var first = Arrays.copyOf(utf8, Long.BYTES);
@@ -119,5 +121,4 @@ require(isEncodable && utf8.length >= 1 && utf8.length <= MAX_NAME_BYTES, "a nod
     }
     return Integer.compare(left.length(), right.length());
   }
-
 }

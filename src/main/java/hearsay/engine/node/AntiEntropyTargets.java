@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 /// non-member or a peer that the failure detector considers gone.
 record AntiEntropyTargets(PeerTable peers, PeerView view, AntiEntropyRound round) {
 
-
   /// Returns a mutable random sample of the active `PeerView` members and the suspected peers. The
   /// sample includes an active member if possible. During a partition, a purely random sample might
   /// contain only suspected peers.

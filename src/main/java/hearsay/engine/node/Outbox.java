@@ -2,11 +2,11 @@ package hearsay.engine.node;
 
 import static hearsay.base.contract.Contract.require;
 
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageSplitter;
 import hearsay.engine.protocol.PeerAddress;
@@ -67,11 +67,13 @@ final class Outbox {
     actions.add(new Effect.Acknowledge());
   }
 
-/// Acknowledges a batch and publishes the change that it made.
-void acknowledge(Event.Operate operation, ReplicaState before, ReplicaState after) {
-acknowledge();
-publish(new NodeObservation.OperationsApplied(operation.increments(), operation.decrements(), before, after, null, null));
-}
+  /// Acknowledges a batch and publishes the change that it made.
+  void acknowledge(Event.Operate operation, ReplicaState before, ReplicaState after) {
+    acknowledge();
+    publish(
+        new NodeObservation.OperationsApplied(
+            operation.increments(), operation.decrements(), before, after, null, null));
+  }
 
   void refuse(Event.Operate operation, Detail reason) {
     actions.add(new Effect.Refuse(reason));

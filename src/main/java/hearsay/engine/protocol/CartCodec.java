@@ -10,11 +10,9 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.WholeState;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -169,12 +167,10 @@ public final class CartCodec {
       case TIMESTAMP -> new Basis.Timestamp(in.u64(), reader.actor());
       case SIBLINGS ->
           new Basis.Siblings(
-              readList(
-                  in,
-                  MIN_SIBLING_BYTES,
-                  () -> new Basis.Sibling(readItems(in), readVector(reader))));
+              reader.list(
+                  MIN_SIBLING_BYTES, () -> new Basis.Sibling(readItems(in), readVector(reader))));
       case DOTS ->
-          new Basis.Dots(readList(in, MIN_DOT_BYTES, () -> readDot(reader)), readVector(reader));
+          new Basis.Dots(reader.list(MIN_DOT_BYTES, () -> readDot(reader)), readVector(reader));
       default -> throw malformed("a cart has an unknown basis");
     };
   }
@@ -201,14 +197,6 @@ public final class CartCodec {
       throw malformed("a version vector has decrements");
     }
     return vector;
-  }
-
-  private static <T> List<T> readList(ByteReader in, int minElementBytes, Supplier<T> element) {
-    var list = new ArrayList<T>();
-    for (int left = in.count(minElementBytes); left > 0; left--) {
-      list.add(element.get());
-    }
-    return list;
   }
 
   private static int bit(Item item) {

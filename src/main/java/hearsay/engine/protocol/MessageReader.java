@@ -9,6 +9,7 @@ import hearsay.engine.crdt.VersionedCounter;
 import hearsay.engine.protocol.MalformedFrameException.Rule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Decodes message bodies. Invalid input causes a [MalformedFrameException].
@@ -90,6 +91,15 @@ record MessageReader(ByteReader in) {
       entries.add(last, increments, decrements);
     }
     return entries.build();
+  }
+
+  /// Reads a count and then that many elements.
+  <T> List<T> list(int minElementBytes, Supplier<T> element) {
+    var list = new ArrayList<T>();
+    for (int left = in.count(minElementBytes); left > 0; left--) {
+      list.add(element.get());
+    }
+    return list;
   }
 
   private List<ActorId> actors() {

@@ -1,11 +1,11 @@
 package hearsay.engine.protocol;
 
-import hearsay.engine.crdt.WholeState;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CustomCounterState;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.WholeState;
 import java.util.List;
 
 /// Estimates of a message's memory use in bytes, excluding its fixed overhead.
@@ -56,22 +56,25 @@ public final class MessageWeight {
     };
   }
 
-private static int of(WholeState state) {
-int rest = switch (state) {
-case CartState cart -> of(cart.view().basis());
-case CustomCounterState counter -> of(counter.updates()) + counter.text().length();
-};
-return of(state.history()) + state.payload().length() + rest;
-}
+  private static int of(WholeState state) {
+    int rest =
+        switch (state) {
+          case CartState cart -> of(cart.view().basis());
+          case CustomCounterState counter -> of(counter.updates()) + counter.text().length();
+        };
+    return of(state.history()) + state.payload().length() + rest;
+  }
 
-private static int of(Basis basis) {
-return switch (basis) {
-case Basis.None _, Basis.Timestamp _ -> 0;
-case Basis.Printed(var text) -> text.length();
-case Basis.Siblings(var siblings) -> siblings.stream().mapToInt(sibling -> BYTES_PER_ACTOR + of(sibling.vector())).sum();
-case Basis.Dots(var dots, var seen) -> dots.stream().mapToInt(dot -> of(dot.replica())).sum() + of(seen);
-};
-}
+  private static int of(Basis basis) {
+    return switch (basis) {
+      case Basis.None _, Basis.Timestamp _ -> 0;
+      case Basis.Printed(var text) -> text.length();
+      case Basis.Siblings(var siblings) ->
+          siblings.stream().mapToInt(sibling -> BYTES_PER_ACTOR + of(sibling.vector())).sum();
+      case Basis.Dots(var dots, var seen) ->
+          dots.stream().mapToInt(dot -> of(dot.replica())).sum() + of(seen);
+    };
+  }
 
   private static int of(PnCounter entries) {
     int weight = 0;

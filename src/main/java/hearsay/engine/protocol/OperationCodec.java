@@ -3,7 +3,6 @@ package hearsay.engine.protocol;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.StampedOperation;
 import java.math.BigInteger;
-import java.util.ArrayList;
 
 /// Encodes and decodes the body of a [Message.OfOperations]; see
 /// `docs/developers/internal-messages.md`.
@@ -34,11 +33,7 @@ final class OperationCodec {
   }
 
   static Message.Resend readResend(MessageReader reader) {
-    var operations = new ArrayList<StampedOperation>();
-    for (int left = reader.in().count(MIN_OPERATION_BYTES); left > 0; left--) {
-      operations.add(readOperation(reader));
-    }
-    return new Message.Resend(operations);
+    return new Message.Resend(reader.list(MIN_OPERATION_BYTES, () -> readOperation(reader)));
   }
 
   static StampedOperation readOperation(MessageReader reader) {

@@ -30,7 +30,8 @@ record QuorumHost(
         local
             .exceptionally(failure -> new Outcome.Unknown(Detail.messageOf(failure)))
             .thenAccept(onOutcome);
-    operations.putAdmitted(new QueuedOperation(write.increments(), write.decrements(), null, local));
+    operations.putAdmitted(
+        new QueuedOperation(write.increments(), write.decrements(), null, local));
   }
 
   @Override

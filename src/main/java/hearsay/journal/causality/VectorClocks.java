@@ -1,6 +1,5 @@
 package hearsay.journal.causality;
 
-import java.util.SequencedMap;
 import hearsay.journal.event.EventOwner;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -9,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /// The vector clocks that result if every supplied journal entry counts as one event. Entries must
 /// be supplied in order, on one thread.
@@ -37,9 +37,9 @@ public final class VectorClocks {
     var time = clocks.tick(host, brought == null ? List.of() : List.of(brought)).time();
     if (entry.event() instanceof JournalEvent.FrameSent sent) {
       frames.put(sent.frame(), time);
-if (frames.size() > MAX_FRAMES) {
-frames.pollFirstEntry();
-}
+      if (frames.size() > MAX_FRAMES) {
+        frames.pollFirstEntry();
+      }
     }
     return new Stamped(entry, host, time.entries());
   }

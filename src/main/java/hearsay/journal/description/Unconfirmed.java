@@ -71,8 +71,7 @@ public record Unconfirmed(Map<ActorId, Tally> settled) {
       return node.lost();
     }
     var kept = PnOperations.stored(snapshot).merge(PnOperations.inFlight(snapshot));
-    return PnOperations.byNode(
-            PnOperations.missing(kept, snapshot.confirmedState().history()))
+    return PnOperations.byNode(PnOperations.missing(kept, snapshot.confirmedState().history()))
         .getOrDefault(node.actor().name(), Tally.ZERO);
   }
 }

@@ -95,7 +95,6 @@ public sealed interface JournalEvent {
     public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
       this(rule, topology, hopNanos, seed, isLogged, null, null, null, null);
     }
-
   }
 
   /// A node recovered its state from the write-ahead log. This event follows [NodeStarted].
@@ -285,9 +284,10 @@ public sealed interface JournalEvent {
       implements OperationEvent {
     public OperationsApplied(
         String node, long increments, long decrements, ReplicaState before, ReplicaState after) {
-      this(node, increments, decrements, before, after, null, null, null); }
+      this(node, increments, decrements, before, after, null, null, null);
+    }
 
-///  Whether this event creates an update that can spread to other nodes.
+    /// Whether this event creates an update that can spread to other nodes.
     public boolean createsUpdate() {
       return note == null || increments > 0;
     }
@@ -357,25 +357,30 @@ public sealed interface JournalEvent {
         Detail reason,
         ReplicaState before,
         ReplicaState after) {
-      this(frame, link, kind, reception, reason, before, after, null, null); }
+      this(frame, link, kind, reception, reason, before, after, null, null);
+    }
 
-///  Returns [#handled], or an empty list.
+    /// Returns [#handled], or an empty list.
     public List<Handling> handlings() {
       return handled == null ? List.of() : handled;
     }
 
-/// Returns the operations that had the outcome, in order.
-public List<StampedOperation> operations(Handling.Outcome outcome) {
-return handlings().stream().filter(it -> it.outcome() == outcome).map(Handling::operation).toList();
-}
+    /// Returns the operations that had the outcome, in order.
+    public List<StampedOperation> operations(Handling.Outcome outcome) {
+      return handlings().stream()
+          .filter(it -> it.outcome() == outcome)
+          .map(Handling::operation)
+          .toList();
+    }
 
-/// Whether the message was a duplicate, released operations or resent new ones. Rounds with
-/// several peers often resend the same operations, so a redundant resend is routine.
-public boolean isRemarkable() {
-return kind == MessageKind.RESEND
-? !operations(Handling.Outcome.DELIVERED).isEmpty()
-: !operations(Handling.Outcome.RELEASED).isEmpty() || !operations(Handling.Outcome.DISCARDED).isEmpty();
-}
+    /// Whether the message was a duplicate, released operations or resent new ones. Rounds with
+    /// several peers often resend the same operations, so a redundant resend is routine.
+    public boolean isRemarkable() {
+      return kind == MessageKind.RESEND
+          ? !operations(Handling.Outcome.DELIVERED).isEmpty()
+          : !operations(Handling.Outcome.RELEASED).isEmpty()
+              || !operations(Handling.Outcome.DISCARDED).isEmpty();
+    }
   }
 
   record FrameLost(FrameKey frame, Link link, Detail reason) implements FrameEvent {}

@@ -76,9 +76,9 @@ public record Lineages(
     return isCounted ? new Tally((all + up) / 2, (all - up) / 2) : Tally.ZERO;
   }
 
-public Lineages removed(String node) {
-return withNodes(nodes.minus(node));
-}
+  public Lineages removed(String node) {
+    return withNodes(nodes.minus(node));
+  }
 
   public Lineages applied(String node, long increments, long decrements, VersionedCounter after) {
     int capacity = MAX_OPERATIONS - next;
@@ -100,10 +100,10 @@ return withNodes(nodes.minus(node));
   }
 
   /// Returns the `Lineage` of a state that the node sent, even if the node has since changed state.
-public Lineage sent(String node, VersionedCounter state) {
-var origin = new Lineage.Origin(node, state);
-return at(origin).map(this::resolve).orElseGet(() -> new Lineage(OperationSet.EMPTY, origin));
-}
+  public Lineage sent(String node, VersionedCounter state) {
+    var origin = new Lineage.Origin(node, state);
+    return at(origin).map(this::resolve).orElseGet(() -> new Lineage(OperationSet.EMPTY, origin));
+  }
 
   public Lineages adopted(String node, Lineage lineage, VersionedCounter after) {
     return withNode(node, nodeOrNew(node).with(after, resolve(lineage)));
@@ -149,9 +149,7 @@ return at(origin).map(this::resolve).orElseGet(() -> new Lineage(OperationSet.EM
         changed = changed.plus(name, corrected);
       }
     }
-    return changed == nodes
-        ? this
-        : withNodes(changed);
+    return changed == nodes ? this : withNodes(changed);
   }
 
   public Lineages observed(String node, OperationSet causalPast) {
@@ -162,9 +160,9 @@ return at(origin).map(this::resolve).orElseGet(() -> new Lineage(OperationSet.EM
   }
 
   /// Returns the operations that the node's current state includes.
-public OperationSet heldBy(String node) {
-return resolve(nodeOrNew(node).lineage()).operations();
-}
+  public OperationSet heldBy(String node) {
+    return resolve(nodeOrNew(node).lineage()).operations();
+  }
 
   /// Returns the operations that the node's current state included when the node reached it, before
   /// it was [#agreed] with equal states.
@@ -179,9 +177,9 @@ return resolve(nodeOrNew(node).lineage()).operations();
     return nodeOrNew(node).causalPast();
   }
 
-public OperationSet causalPastOf(String node) {
-return heardOf(node).union(heldBy(node));
-}
+  public OperationSet causalPastOf(String node) {
+    return heardOf(node).union(heldBy(node));
+  }
 
   public Lineages withLosses(OperationSet nowInFlight, OperationSet nowLost) {
     return new Lineages(
@@ -278,15 +276,16 @@ return heardOf(node).union(heldBy(node));
     return node == null ? Optional.empty() : node.find(origin.state());
   }
 
-private NodeLineage nodeOrNew(String node) {
-return nodes.getOrDefault(node, NodeLineage.EMPTY);
-}
+  private NodeLineage nodeOrNew(String node) {
+    return nodes.getOrDefault(node, NodeLineage.EMPTY);
+  }
 
-private Lineages withNode(String node, NodeLineage changed) {
-return withNodes(nodes.plus(node, changed));
-}
+  private Lineages withNode(String node, NodeLineage changed) {
+    return withNodes(nodes.plus(node, changed));
+  }
 
-private Lineages withNodes(PMap<String, NodeLineage> changed) {
-return new Lineages(changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
-}
+  private Lineages withNodes(PMap<String, NodeLineage> changed) {
+    return new Lineages(
+        changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
+  }
 }

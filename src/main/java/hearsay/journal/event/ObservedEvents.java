@@ -12,13 +12,25 @@ public final class ObservedEvents {
   /// Returns the event for an observation, or null if it has none of its own.
   ///
   /// @param aheadNanos how far the node's clock is ahead of cluster time
-  public static @Nullable JournalEvent of(String node, NodeObservation observation, Function<PeerAddress, String> names, long aheadNanos) {
+  public static @Nullable JournalEvent of(
+      String node,
+      NodeObservation observation,
+      Function<PeerAddress, String> names,
+      long aheadNanos) {
     return switch (observation) {
       case NodeObservation.FrameHandled _ -> null; // only the network knows the frame's key
       case NodeObservation.PeerRemoved _ -> null; // implied by the topology or removal event
       case NodeObservation.QuorumChanged _ -> null; // the client journals its request
       case NodeObservation.OperationsApplied it ->
-          new JournalEvent.OperationsApplied(node, it.increments(), it.decrements(), it.before(), it.after(), null, it.update(), it.broadcast());
+          new JournalEvent.OperationsApplied(
+              node,
+              it.increments(),
+              it.decrements(),
+              it.before(),
+              it.after(),
+              null,
+              it.update(),
+              it.broadcast());
       case NodeObservation.OperationsRefused(long up, long down, var reason, var operation) ->
           new JournalEvent.OperationsRefused(node, up, down, reason, operation);
       case NodeObservation.OperationsInDoubt(long up, long down, var reason) ->
@@ -26,7 +38,8 @@ public final class ObservedEvents {
       case NodeObservation.PeerChanged(var peer, var state, var reason) ->
           new JournalEvent.PeerChanged(node, names.apply(peer), state, reason);
       case NodeObservation.RoundStarted(var targets, var next) ->
-          new JournalEvent.RoundStarted(node, targets.stream().map(names).toList(), next - aheadNanos);
+          new JournalEvent.RoundStarted(
+              node, targets.stream().map(names).toList(), next - aheadNanos);
       case NodeObservation.RoundRescheduled(var next) ->
           new JournalEvent.RoundRescheduled(node, next - aheadNanos);
       case NodeObservation.TreeChanged(var peer, var actors, var isEager) ->
@@ -41,6 +54,15 @@ public final class ObservedEvents {
 
   /// Returns the event for a node's handling of the given frame.
   public static JournalEvent delivery(FrameKey frame, Link link, NodeObservation.FrameHandled it) {
-    return new JournalEvent.FrameDelivered(frame, link, it.kind(), it.reception(), it.reason(), it.before(), it.after(), null, it.handled());
+    return new JournalEvent.FrameDelivered(
+        frame,
+        link,
+        it.kind(),
+        it.reception(),
+        it.reason(),
+        it.before(),
+        it.after(),
+        null,
+        it.handled());
   }
 }

@@ -109,11 +109,12 @@ public enum Topology {
   /// Parses a topology name, ignoring case.
   ///
   /// @throws IllegalArgumentException if the name is unknown
-public static Topology parse(String text) {
-var known = Arrays.stream(values()).map(Topology::text).collect(Collectors.joining(", "));
-var problem = "unknown topology '%s'; choose one of %s".formatted(text, known);
-return find(text.toLowerCase(Locale.ROOT)).orElseThrow(() -> new IllegalArgumentException(problem));
-}
+  public static Topology parse(String text) {
+    var known = Arrays.stream(values()).map(Topology::text).collect(Collectors.joining(", "));
+    var problem = "unknown topology '%s'; choose one of %s".formatted(text, known);
+    return find(text.toLowerCase(Locale.ROOT))
+        .orElseThrow(() -> new IllegalArgumentException(problem));
+  }
 
   /// Returns the topology with exactly this [#text]. A journal may hold other names.
   public static Optional<Topology> find(String text) {

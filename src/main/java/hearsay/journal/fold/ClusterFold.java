@@ -2,7 +2,6 @@ package hearsay.journal.fold;
 
 import static java.util.stream.Collectors.toMap;
 
-import java.util.List;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
@@ -30,6 +29,7 @@ import hearsay.journal.snapshot.NodeActivityText;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.RuleFaults;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -82,7 +82,7 @@ public final class ClusterFold {
   public static ClusterSnapshot skip(ClusterSnapshot start, JournalEntry entry) {
     var fold = new ClusterFold(start);
     fold.atNanos = entry.atNanos();
-fold.position = entry.position() + 1;
+    fold.position = entry.position() + 1;
     return fold.snapshot();
   }
 
@@ -366,7 +366,7 @@ fold.position = entry.position() + 1;
 
   private void frameSent(JournalEvent.FrameSent event) {
     operations.markSettled();
-    links.sent(event.link(), event.frame().connection(), event.bytes());
+    links.update(event.link(), old -> old.sent(event.frame().connection(), event.bytes()));
     if (event.message() instanceof Message.Delta(var delta)) {
       links.pushed(event.link(), delta);
     }
@@ -397,7 +397,7 @@ fold.position = entry.position() + 1;
 
   private void frameHeld(JournalEvent.FrameHeld event) {
     if (flights.held(event)) {
-      links.duplicated(event.link());
+      links.update(event.link(), LinkSnapshot::duplicated);
     }
   }
 
@@ -456,7 +456,7 @@ fold.position = entry.position() + 1;
   }
 
   private void frameLost(JournalEvent.FrameLost event) {
-    links.lost(event.link(), event.reason());
+    links.update(event.link(), old -> old.lost(event.reason(), /* wasSent= */ true));
     var flight = flights.ended(event.frame());
     if (gossip != null && flight != null) {
       gossip.lost(flight);
@@ -490,7 +490,7 @@ fold.position = entry.position() + 1;
     if (nodes.isExternalLink(event.link())) {
       links.attached(event.link());
     }
-    links.faultsChanged(event.link(), event.faults());
+    links.update(event.link(), old -> old.withFaults(event.faults()));
     var link = links.get(event.link());
     if (link != null) {
       reachability = reachability.withLink(event.link(), link.isPassable());

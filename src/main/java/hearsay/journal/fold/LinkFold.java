@@ -2,7 +2,6 @@ package hearsay.journal.fold;
 
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.fault.LinkFaults;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -63,14 +62,6 @@ final class LinkFold {
     }
   }
 
-  void faultsChanged(Link link, LinkFaults faults) {
-    update(link, old -> old.withFaults(faults));
-  }
-
-  void sent(Link link, long connection, int bytes) {
-    update(link, old -> old.sent(connection, bytes));
-  }
-
   void treeChanged(JournalEvent.TreeChanged event) {
     update(
         new Link(event.node(), event.peer()), old -> old.pushing(event.actors(), event.isEager()));
@@ -115,14 +106,6 @@ final class LinkFold {
     update(link, old -> old.delivered(changedState, tookNanos, atNanos));
   }
 
-  void duplicated(Link link) {
-    update(link, LinkSnapshot::duplicated);
-  }
-
-  void lost(Link link, Detail reason) {
-    update(link, old -> old.lost(reason, true));
-  }
-
   void unsent(Link link, Detail reason) {
     update(link, old -> old.lost(reason, false));
   }
@@ -136,7 +119,8 @@ final class LinkFold {
     update(link, old -> old.closed(connection));
   }
 
-  private void update(Link link, UnaryOperator<LinkSnapshot> change) {
+  /// Changes a link, unless it is unknown.
+  void update(Link link, UnaryOperator<LinkSnapshot> change) {
     var old = links.get(link);
     if (old != null) {
       links.put(link, change.apply(old));

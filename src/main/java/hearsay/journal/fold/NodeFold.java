@@ -241,7 +241,9 @@ final class NodeFold {
     var to = nodes.get(event.link().to());
     return (isUnobserved(event.link().from()) && isAnyLost())
         || (to != null
-            && !event.before().history()
+            && !event
+                .before()
+                .history()
                 .tally(to.actor())
                 .equals(event.after().history().tally(to.actor())));
   }

@@ -205,10 +205,11 @@ final class OperationFold {
     ledger = ledger.settled();
   }
 
-/// Ends the pending requests of updates that were refused or are in doubt.
-void failed(String node, long increments, long decrements) {
-ledger = ledger().withRefused(node, increments, decrements);
-}
+  /// Drops requests that were refused or whose outcome is unknown. If the node later recovers their
+  /// operations in a restart, [#started] counts them.
+  void failed(String node, long increments, long decrements) {
+    ledger = ledger().withRefused(node, increments, decrements);
+  }
 
   void renamed(JournalEvent.ActorRenewed event) {
     ledger = ledger().renamed(event.before(), event.after(), event.moved());

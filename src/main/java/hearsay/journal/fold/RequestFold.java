@@ -10,8 +10,6 @@ import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Requests;
 import hearsay.journal.snapshot.NodeSnapshot;
-import hearsay.journal.snapshot.PnOperations;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.PMap;
 
@@ -150,8 +148,7 @@ final class RequestFold {
   private CounterState withWrite(ActorId writer, CounterState state) {
     return switch (state) {
       case PnCounter counter ->
-          confirmedState.history()
-              .merge(PnCounter.of(writer, counter.tally(writer)));
+          confirmedState.history().merge(PnCounter.of(writer, counter.tally(writer)));
       case VersionedCounter counter ->
           counter.version().compareTo(confirmedState.version()) > 0 ? counter : confirmedState;
       case CustomCounterState _ -> confirmedState; // it has no requests

@@ -276,7 +276,8 @@ final class JsonTrace {
     for (var peer : peers) {
       // Attach the node's value only to the first send of a multicast.
       events.add(
-          new TraceEvent(0, node, kind, label, id, peer, events.isEmpty() ? value : null, carried, null));
+          new TraceEvent(
+              0, node, kind, label, id, peer, events.isEmpty() ? value : null, carried, null));
     }
     return events;
   }

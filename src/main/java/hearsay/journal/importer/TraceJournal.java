@@ -220,7 +220,15 @@ final class TraceJournal {
     var before = state(event.node());
     var after = merge(event.node(), known(event));
     add(
-        new JournalEvent.OperationsApplied(event.node(), rumours.size() - old, 0, before, after, new TraceNote(text, event.value(), false, event.clock()), null, null));
+        new JournalEvent.OperationsApplied(
+            event.node(),
+            rumours.size() - old,
+            0,
+            before,
+            after,
+            new TraceNote(text, event.value(), false, event.clock()),
+            null,
+            null));
   }
 
   private void send(int number, TraceEvent event) {

@@ -1,7 +1,5 @@
 package hearsay.journal.landing;
 
-import java.util.Set;
-import hearsay.journal.snapshot.ExpectedCart;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
@@ -14,8 +12,9 @@ import hearsay.journal.description.NumberText;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.landing.Landing.Outcome;
+import hearsay.journal.snapshot.ExpectedCart;
 import java.util.Collection;
-import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Says in a few words what came of a landing that has no [SlotComparison].
@@ -60,7 +59,8 @@ public final class LandingWords {
 
   private static String change(ReplicaState before, ReplicaState after) {
     return switch (after) {
-      case CartState next -> change(ExpectedCart.cartOf(before).map(CartState::items).orElse(Set.of()), next);
+      case CartState next ->
+          change(ExpectedCart.cartOf(before).map(CartState::items).orElse(Set.of()), next);
       case CounterState _ ->
           TEXTS.get(
               "change",

@@ -35,7 +35,14 @@ public record Landings(
   public static final long READING_NANOS = 3_000_000_000L;
 
   public static final Landings NONE =
-      new Landings(List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), List.of());
+      new Landings(
+          List.of(),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of());
 
   public Landings {
     moving = List.copyOf(moving);

@@ -169,7 +169,7 @@ final class Traffic {
     var original = known == null ? transits.get(frame.original()) : null;
     return original == null
         ? known
-        : add(original.flight.timed( frame, Long.MAX_VALUE, null), original.updates);
+        : add(original.flight.timed(frame, Long.MAX_VALUE, null), original.updates);
   }
 
   /// Only now is it known when the message will arrive, and so whether it overtakes another one.
@@ -190,10 +190,7 @@ final class Traffic {
       var waits = transit.flight.waits();
       var isTied = (transit.showsTie || waits) && ties.isTied(transit, delivery.before());
       transit.lands |=
-          isTaken
-              || delivery.reception() == Reception.CHANGED
-              || waits
-              || delivery.isRemarkable();
+          isTaken || delivery.reception() == Reception.CHANGED || waits || delivery.isRemarkable();
       transit.held = delivery.before();
       end(
           transit,
@@ -230,7 +227,7 @@ final class Traffic {
     transit.end = entry;
     transit.outcome = outcome;
     if (transit.flight.dueNanos() == Long.MAX_VALUE) {
-      transit.flight = transit.flight.timed( transit.flight.frame(), entry.atNanos(), null);
+      transit.flight = transit.flight.timed(transit.flight.frame(), entry.atNanos(), null);
     }
     var receiver = receivers.get(transit.to());
     if (receiver != null) {

@@ -131,7 +131,6 @@ public record ShownSides(
   }
 
   private Stream<NodeSnapshot> runningNodes(Group side) {
-    return now.members(side)
-        .filter(NodeSnapshot::isRunning);
+    return now.members(side).filter(NodeSnapshot::isRunning);
   }
 }

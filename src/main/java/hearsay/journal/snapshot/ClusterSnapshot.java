@@ -117,14 +117,14 @@ public record ClusterSnapshot(
   }
 
   public ClusterSnapshot withNames(List<String> names) {
-return with(links, environment.withNames(names));
-}
+    return with(links, environment.withNames(names));
+  }
 
-public ClusterSnapshot withLinks(PMap<Link, LinkSnapshot> others) {
-return with(others, environment);
-}
+  public ClusterSnapshot withLinks(PMap<Link, LinkSnapshot> others) {
+    return with(others, environment);
+  }
 
-private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environment) {
+  private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environment) {
     return new ClusterSnapshot(
         position,
         atNanos,
@@ -135,7 +135,8 @@ private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environ
         isPaused,
         nodes,
         links,
-        flights, environment,
+        flights,
+        environment,
         operations,
         reachability,
         trackedRequests,
@@ -400,10 +401,10 @@ private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environ
     return reachability.groups();
   }
 
-/// Returns the nodes of a side, which may stem from another snapshot, without those that left.
-public Stream<NodeSnapshot> members(Group side) {
-return side.members().stream().flatMap(name -> node(name).stream());
-}
+  /// Returns the members of a side that exist in this snapshot.
+  public Stream<NodeSnapshot> members(Group side) {
+    return side.members().stream().flatMap(name -> node(name).stream());
+  }
 
   /// Returns how the [#groups] stand in a picture, from left to right.
   public List<Seat> seats() {

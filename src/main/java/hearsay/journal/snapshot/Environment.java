@@ -36,15 +36,8 @@ public record Environment(
     @Nullable Long manualSince,
     @Nullable List<String> names,
     @Nullable Map<String, String> sideNames) {
-  public static final Environment NONE = new Environment(false, false, null, null);
-
-  public Environment(
-      boolean isLogged,
-      boolean isAmnesiac,
-      @Nullable DiscoverySnapshot discovery,
-      @Nullable InjectedBug initialBug) {
-    this(isLogged, isAmnesiac, discovery, initialBug, null, null, null, null, null, null, null);
-  }
+  public static final Environment NONE =
+      new Environment(false, false, null, null, null, null, null, null, null, null, null);
 
   public static Environment of(JournalEvent.ClusterStarted start) {
     return new Environment(

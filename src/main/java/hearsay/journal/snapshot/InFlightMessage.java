@@ -41,13 +41,14 @@ public record InFlightMessage(
 
   /// Returns this message, or a duplicate of it, as the event describes it.
   public InFlightMessage held(JournalEvent.FrameHeld event) {
-return timed(event.frame(), event.dueNanos(), event.name());
-}
+    return timed(event.frame(), event.dueNanos(), event.name());
+  }
 
-/// Returns the same message with another key, time of arrival and name.
-public InFlightMessage timed(FrameKey key, long due, @Nullable String label) {
-return new InFlightMessage(key, link, message, position, sentAtNanos, due, isExternal, lineage, causalPast, label);
-}
+  /// Returns the same message with another key, time of arrival and name.
+  public InFlightMessage timed(FrameKey key, long due, @Nullable String label) {
+    return new InFlightMessage(
+        key, link, message, position, sentAtNanos, due, isExternal, lineage, causalPast, label);
+  }
 
   public boolean hasUpdatesFor(NodeSnapshot node) {
     return !node.state().history().covers(PnOperations.carried(message));

@@ -98,8 +98,7 @@ public record NodeSnapshot(
   /// Whether all of the node's own operations are known to be durable.
   public boolean isDurable() {
     var own = state.history().tally(actor);
-    return logTail.stream()
-        .anyMatch(record -> record.changed().history().tally(actor).covers(own));
+    return logTail.stream().anyMatch(record -> record.changed().history().tally(actor).covers(own));
   }
 
   /// Whether the node's log was corrupted, deleted or replaced while the node was down.

@@ -2,7 +2,6 @@ package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
@@ -16,9 +15,9 @@ import java.util.TreeMap;
 public final class PnOperations {
   private PnOperations() {}
 
-public static PnCounter of(Map<ActorId, Tally> operations) {
-return PnCounter.of(new TreeMap<>(operations));
-}
+  public static PnCounter of(Map<ActorId, Tally> operations) {
+    return PnCounter.of(new TreeMap<>(operations));
+  }
 
   /// Returns the PN-counter entry that the operation changed; empty for a versioned counter.
   public static PnCounter totals(JournalEvent.OperationsApplied operation) {

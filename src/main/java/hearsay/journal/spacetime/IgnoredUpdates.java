@@ -29,8 +29,7 @@ final class IgnoredUpdates {
         return pair.equals(event.after());
       }
       var entries = PnOperations.carried(message);
-      return event.after().history().covers(entries)
-          && !event.before().history().covers(entries);
+      return event.after().history().covers(entries) && !event.before().history().covers(entries);
     }
   }
 

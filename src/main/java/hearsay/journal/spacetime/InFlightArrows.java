@@ -1,12 +1,12 @@
 package hearsay.journal.spacetime;
 
-import java.util.SequencedMap;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -47,9 +47,9 @@ final class InFlightArrows {
   void ended(Arrow arrow) {
     inFlight.remove(arrow.key());
     recent.put(arrow.key(), arrow);
-if (recent.size() > MAX_RECENT) {
-recent.pollFirstEntry();
-}
+    if (recent.size() > MAX_RECENT) {
+      recent.pollFirstEntry();
+    }
   }
 
   /// Returns the messages whose outcome will never be recorded: those that are long overdue, and

@@ -104,25 +104,26 @@ public record NodeMark(
   }
 
   static Optional<NodeMark> of(JournalEntry entry) {
-return switch (entry.event()) {
-case JournalEvent.OperationsApplied event -> ofApplied(entry, event);
-case JournalEvent.OperationsRefused(var node, long up, long down, _, var operation) ->
-mark(entry, node, Kind.REFUSED, new Tally(up, down), operation, 0, null);
-case JournalEvent.OperationsInDoubt(var node, long up, long down, _) ->
-mark(entry, node, Kind.IN_DOUBT, new Tally(up, down), null, 0, null);
-case JournalEvent.ClockChanged(var node, long offsetMillis) ->
-mark(entry, node, Kind.CLOCK_CHANGED, Tally.ZERO, null, offsetMillis, null);
-case JournalEvent.Moved(Send send) ->
-mark(entry, send.node(), Kind.SEND, Tally.ZERO, null, 0, TraceNote.of(send.message()));
-case JournalEvent.Stepped(Local(var node, var name), _) ->
-mark(entry, node, Kind.LOCAL, Tally.ZERO, null, 0, TraceNote.of(name));
-case JournalEvent.RequestEvent event when isMark(event) -> Optional.of(ofRequest(entry, event.request()));
-case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
-case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED);
-case JournalEvent.DiskErased event -> mark(entry, event.node(), Kind.ERASED);
-case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED);
-case JournalEvent.NodeRemoved event -> mark(entry, event.node(), Kind.REMOVED);
-case JournalEvent.ClusterEvent _,
+    return switch (entry.event()) {
+      case JournalEvent.OperationsApplied event -> ofApplied(entry, event);
+      case JournalEvent.OperationsRefused(var node, long up, long down, _, var operation) ->
+          mark(entry, node, Kind.REFUSED, new Tally(up, down), operation, 0, null);
+      case JournalEvent.OperationsInDoubt(var node, long up, long down, _) ->
+          mark(entry, node, Kind.IN_DOUBT, new Tally(up, down), null, 0, null);
+      case JournalEvent.ClockChanged(var node, long offsetMillis) ->
+          mark(entry, node, Kind.CLOCK_CHANGED, Tally.ZERO, null, offsetMillis, null);
+      case JournalEvent.Moved(Send send) ->
+          mark(entry, send.node(), Kind.SEND, Tally.ZERO, null, 0, TraceNote.of(send.message()));
+      case JournalEvent.Stepped(Local(var node, var name), _) ->
+          mark(entry, node, Kind.LOCAL, Tally.ZERO, null, 0, TraceNote.of(name));
+      case JournalEvent.RequestEvent event when isMark(event) ->
+          Optional.of(ofRequest(entry, event.request()));
+      case JournalEvent.NodeCrashed event -> mark(entry, event.node(), Kind.CRASHED);
+      case JournalEvent.NodeFailed event -> mark(entry, event.node(), Kind.FAILED);
+      case JournalEvent.DiskErased event -> mark(entry, event.node(), Kind.ERASED);
+      case JournalEvent.NodeStarted event -> mark(entry, event.node(), Kind.STARTED);
+      case JournalEvent.NodeRemoved event -> mark(entry, event.node(), Kind.REMOVED);
+      case JournalEvent.ClusterEvent _,
           JournalEvent.NodeEvent _,
           JournalEvent.OperationEvent _,
           JournalEvent.FrameEvent _,
@@ -133,13 +134,14 @@ case JournalEvent.ClusterEvent _,
     };
   }
 
-private static Optional<NodeMark> ofApplied(JournalEntry entry, JournalEvent.OperationsApplied event) {
-var update = event.update();
-var operation = update == null ? null : update.operation();
-long millis = update == null ? 0 : update.timeMillis();
-var tally = new Tally(event.increments(), event.decrements());
-return mark(entry, event.node(), Kind.OPERATION, tally, operation, millis, event.note());
-}
+  private static Optional<NodeMark> ofApplied(
+      JournalEntry entry, JournalEvent.OperationsApplied event) {
+    var update = event.update();
+    var operation = update == null ? null : update.operation();
+    long millis = update == null ? 0 : update.timeMillis();
+    var tally = new Tally(event.increments(), event.decrements());
+    return mark(entry, event.node(), Kind.OPERATION, tally, operation, millis, event.note());
+  }
 
   private static NodeMark ofRequest(JournalEntry entry, ClientRequest request) {
     var kind =
@@ -188,10 +190,21 @@ return mark(entry, event.node(), Kind.OPERATION, tally, operation, millis, event
       String node,
       Kind kind,
       Tally tally,
-      @Nullable Operation operation, long millis, @Nullable TraceNote note) {
+      @Nullable Operation operation,
+      long millis,
+      @Nullable TraceNote note) {
     return Optional.of(
         new NodeMark(
-            entry.position(), entry.atNanos(), node, kind, tally, operation, millis, note, null, null));
+            entry.position(),
+            entry.atNanos(),
+            node,
+            kind,
+            tally,
+            operation,
+            millis,
+            note,
+            null,
+            null));
   }
 
   private String updates() {

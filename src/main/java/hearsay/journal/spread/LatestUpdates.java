@@ -123,8 +123,7 @@ public final class LatestUpdates {
   private void receiveExternal(JournalEvent.FrameDelivered delivered) {
     var operations =
         PnOperations.byNode(
-            PnOperations.missing(
-                delivered.before().history(), delivered.after().history()));
+            PnOperations.missing(delivered.before().history(), delivered.after().history()));
     spreads().forEach(spread -> operations.remove(spread.origin()));
     if (!operations.isEmpty()) {
       tracked.clear();

@@ -21,8 +21,9 @@ import java.util.Set;
 
 /// Determines which states and messages include a given operation.
 sealed interface OperationTracker {
-  /// Processes an event that occurred after the tracked operation.
-  void accept(JournalEvent event);
+  /// Processes an event that occurred after the tracked operation. A tracker that can tell from a
+  /// state or a message alone needs no history.
+  default void accept(JournalEvent event) {}
 
   boolean isCarried(JournalEvent.FrameSent sent);
 
@@ -56,10 +57,6 @@ sealed interface OperationTracker {
 
   /// A tracker that identifies an operation by the totals it produced in a PN-counter or a history.
   record ByTotals(PnCounter totals) implements OperationTracker {
-    @Override
-    public void accept(JournalEvent event) {
-      // The state alone is sufficient, so no history is needed.
-    }
 
     @Override
     public boolean isCarried(JournalEvent.FrameSent sent) {
@@ -78,10 +75,6 @@ sealed interface OperationTracker {
 
   /// A tracker for the operation-based counter, whose messages name their operations.
   record ByIdentity(StampedOperation operation) implements OperationTracker {
-    @Override
-    public void accept(JournalEvent event) {
-      // Each event names its operations, so no history is needed.
-    }
 
     @Override
     public boolean isCarried(JournalEvent.FrameSent sent) {

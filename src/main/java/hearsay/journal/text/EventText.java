@@ -1,6 +1,5 @@
 package hearsay.journal.text;
 
-import hearsay.journal.event.TraceNote;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Printable;
 import hearsay.base.text.ProcessNames;
@@ -18,6 +17,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
+import hearsay.journal.event.TraceNote;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Locale;
@@ -274,14 +274,14 @@ public final class EventText {
     };
   }
 
-/// Describes an imported event in the trace's own words.
-private static String traced(TraceNote note) {
-if (note.value() == null) {
-return note.text();
-}
-var now = TEXTS.get("trace.value", note.value().toString());
-return note.text().isEmpty() ? now : note.text() + ", " + now;
-}
+  /// Describes an imported event in the trace's own words.
+  private static String traced(TraceNote note) {
+    if (note.value() == null) {
+      return note.text();
+    }
+    var now = TEXTS.get("trace.value", note.value().toString());
+    return note.text().isEmpty() ? now : note.text() + ", " + now;
+  }
 
   private static String clock(JournalEvent.ClockChanged changed) {
     long millis = changed.offsetMillis();

@@ -23,7 +23,7 @@ public final class FrameText {
   static String sent(JournalEvent.FrameSent sent) {
     if (sent.note() != null) {
       var text = TEXTS.get("trace.sent", sent.link().from(), sent.link().to());
-return EventText.withReason(text, sent.note().text());
+      return EventText.withReason(text, sent.note().text());
     }
     return TEXTS.get(
         "frame.sent", sent.link().from(), sent.link().to(), content(sent.message()), sent.bytes());
@@ -46,10 +46,10 @@ return EventText.withReason(text, sent.note().text());
 
   static String delivered(JournalEvent.FrameDelivered delivered) {
     var from = delivered.link().from();
-var to = delivered.link().to();
-if (delivered.note() != null) {
-return EventText.withReason(TEXTS.get("trace.delivered", to, from), delivered.note().text());
-}
+    var to = delivered.link().to();
+    if (delivered.note() != null) {
+      return EventText.withReason(TEXTS.get("trace.delivered", to, from), delivered.note().text());
+    }
     var kind = label(delivered.frame(), delivered.kind());
     if (delivered.reason().isEmpty() && !delivered.handlings().isEmpty()) {
       return handled(delivered, kind);

@@ -111,9 +111,9 @@ record InjectedBugConvergenceCheck(
   }
 
   private static boolean hasUpdatesOf(NodeSnapshot node, NodeSnapshot sender) {
-    return node.state().history()
-        .covers(
-            PnCounter.of(sender.actor(), sender.state().history().tally(sender.actor())));
+    return node.state()
+        .history()
+        .covers(PnCounter.of(sender.actor(), sender.state().history().tally(sender.actor())));
   }
 
   private Verdict diverged() {

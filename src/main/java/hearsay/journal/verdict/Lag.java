@@ -83,7 +83,8 @@ public record Lag(
         : OptionalInt.of(0);
   }
 
-  /// Like [#withSides()], for any sides that consist of running nodes.
+  /// Adds the lag within each side of a partition, where only those updates are available that the
+  /// side has, or can get over one-way links. The sides must consist of running nodes.
   public Lag withSides(List<Group> groups) {
     if (groups.size() < 2 || behind.isEmpty()) {
       return this;

@@ -108,8 +108,7 @@ final class PnConvergenceCheck {
       var best = Tally.ZERO;
       var holder = "";
       for (var node : crashed) {
-        var more =
-            PnOperations.minus(node.state().history().tally(actor), total.tally(actor));
+        var more = PnOperations.minus(node.state().history().tally(actor), total.tally(actor));
         boolean isOwn = node.name().equals(actor.name()) && size(more) == size(best);
         if (size(more) > size(best) || (isOwn && size(more) > 0)) {
           best = more;

@@ -1,8 +1,5 @@
 package hearsay.journal.verdict;
 
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.stream.Collectors;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.crdt.VersionedCounter;
 import hearsay.journal.event.Lineages;
@@ -13,11 +10,14 @@ import hearsay.journal.snapshot.LostUpdates;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.math.BigInteger;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /// The convergence check for the versioned counter, where the highest version wins. [LostUpdates]
 /// determines which operations are lost.
@@ -126,7 +126,7 @@ final class VersionedConvergenceCheck {
     var statesOf = new HashMap<Integer, Set<VersionedCounter>>();
     for (var group : groups) {
       var states = snapshot.members(group).map(VersionedConvergenceCheck::stateOf);
-statesOf.put(group.index(), states.filter(top::contains).collect(Collectors.toSet()));
+      statesOf.put(group.index(), states.filter(top::contains).collect(Collectors.toSet()));
     }
     for (var group : groups) {
       var met = new HashSet<>(statesOf.getOrDefault(group.index(), Set.of()));
@@ -139,9 +139,9 @@ statesOf.put(group.index(), states.filter(top::contains).collect(Collectors.toSe
     return false;
   }
 
-private boolean isAtTop(NodeSnapshot node) {
-return top.contains(stateOf(node));
-}
+  private boolean isAtTop(NodeSnapshot node) {
+    return top.contains(stateOf(node));
+  }
 
   private Verdict cutOff(PartitionAnalysis cut) {
     var held =
@@ -178,9 +178,9 @@ return top.contains(stateOf(node));
     return node.state() instanceof VersionedCounter state ? state : VersionedCounter.ZERO;
   }
 
-private static Set<VersionedCounter> top(List<NodeSnapshot> running) {
-var states = running.stream().map(VersionedConvergenceCheck::stateOf).toList();
-var highest = Collections.max(states, Comparator.comparing(VersionedCounter::version));
-return states.stream().filter(state -> !state.adopts(highest)).collect(Collectors.toSet());
-}
+  private static Set<VersionedCounter> top(List<NodeSnapshot> running) {
+    var states = running.stream().map(VersionedConvergenceCheck::stateOf).toList();
+    var highest = Collections.max(states, Comparator.comparing(VersionedCounter::version));
+    return states.stream().filter(state -> !state.adopts(highest)).collect(Collectors.toSet());
+  }
 }

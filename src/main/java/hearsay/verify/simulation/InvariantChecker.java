@@ -114,14 +114,14 @@ final class InvariantChecker {
   }
 
   void promised(ActorId actor, CounterState state) {
-var account = account(actor);
-account.submitted = account.submitted.max(state.history().tally(actor));
-}
+    var account = account(actor);
+    account.submitted = account.submitted.max(state.history().tally(actor));
+  }
 
   void durable(ActorId actor, CounterState state) {
-var account = account(actor);
-account.published = account.published.max(state.history().tally(actor));
-}
+    var account = account(actor);
+    account.published = account.published.max(state.history().tally(actor));
+  }
 
   /// Records a node's change of replica ID and checks the operations carried over to the new ID.
   void renewed(ActorId before, ActorId after, CounterState state) {
@@ -208,11 +208,17 @@ account.published = account.published.max(state.history().tally(actor));
 
   /// Checks that a merge did not change the node's own entry, unless the node took a new replica
   /// ID.
-void checkMerge(ActorId actor, CounterState before, CounterState after) {
-var then = before.history().tally(actor);
-var now = after.history().tally(actor);
-check(Invariant.HONESTY, now.equals(then), "%s receives %s for its own entry, has only %s, and keeps its replica ID", actor, now, then);
-}
+  void checkMerge(ActorId actor, CounterState before, CounterState after) {
+    var then = before.history().tally(actor);
+    var now = after.history().tally(actor);
+    check(
+        Invariant.HONESTY,
+        now.equals(then),
+        "%s receives %s for its own entry, has only %s, and keeps its replica ID",
+        actor,
+        now,
+        then);
+  }
 
   void checkEffectOrder(List<Effect> checkEffectOrder) {
     int turn = 0;
@@ -314,5 +320,4 @@ check(Invariant.HONESTY, now.equals(then), "%s receives %s for its own entry, ha
     }
     return lost;
   }
-
 }

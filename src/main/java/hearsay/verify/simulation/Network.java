@@ -88,8 +88,7 @@ final class Network {
   /// Returns the merged state of all running nodes. The result is empty if the cluster uses the
   /// versioned counter.
   PnCounter mergedState() {
-    return states().stream().map(CounterState::history)
-        .reduce(PnCounter.empty(), PnCounter::merge);
+    return states().stream().map(CounterState::history).reduce(PnCounter.empty(), PnCounter::merge);
   }
 
   void add(Machine added) {
@@ -171,10 +170,10 @@ final class Network {
   }
 
   private void close(Channel channel, Detail reason) {
-long connection = channel.connection;
-channel.connection = 0;
-recorder.add(() -> new JournalEvent.SocketClosed(channel.link, connection, reason));
-}
+    long connection = channel.connection;
+    channel.connection = 0;
+    recorder.add(() -> new JournalEvent.SocketClosed(channel.link, connection, reason));
+  }
 
   private void notifyLater(Machine machine, Event event) {
     if (!settings.failsSilently() && machine.isRunning()) {

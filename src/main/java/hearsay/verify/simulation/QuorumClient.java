@@ -14,18 +14,8 @@ import hearsay.journal.event.JournalEvent;
 import org.jspecify.annotations.Nullable;
 
 /// Sends quorum requests to one machine, and reports their outcomes to the checker and the journal.
-final class QuorumClient {
+record QuorumClient(VirtualWorld world, String node, QuorumRequests requests) {
   static final long TIMEOUT_NANOS = 2_000_000_000L;
-
-  private final VirtualWorld world;
-  private final String node;
-  private final QuorumRequests requests;
-
-  QuorumClient(VirtualWorld world, String node, QuorumRequests requests) {
-    this.world = world;
-    this.node = node;
-    this.requests = requests;
-  }
 
   void write(int amount, ConsistencyLevel level) {
     if (isPossible(level)) {

@@ -1,13 +1,12 @@
 package hearsay.verify.simulation;
 
-import hearsay.journal.event.ObservedEvents;
-import hearsay.engine.crdt.Feature;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.node.NodeObservation;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.ObservedEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -69,14 +68,14 @@ final class Recorder {
   void observation(
       String node, @Nullable VirtualFrame cause, NodeObservation observation, long aheadNanos) {
     if (!isOn) {
-return;
-}
-var event = cause != null && observation instanceof NodeObservation.FrameHandled handled
-? ObservedEvents.delivery(cause.key(), cause.link(), handled)
-: ObservedEvents.of(node, observation, names, aheadNanos);
-if (event != null) {
-add(() -> event);
-}
+      return;
+    }
+    var event =
+        cause != null && observation instanceof NodeObservation.FrameHandled handled
+            ? ObservedEvents.delivery(cause.key(), cause.link(), handled)
+            : ObservedEvents.of(node, observation, names, aheadNanos);
+    if (event != null) {
+      add(() -> event);
+    }
   }
-
 }

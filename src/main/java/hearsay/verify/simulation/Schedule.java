@@ -32,6 +32,5 @@ public record Schedule(SimulationSettings settings, List<Planned> actions) {
       int minNodes, int maxNodes, @Nullable Rule rule, InjectedBug bug, boolean hasQuorums) {
     public static final Constraints NONE = new Constraints(0, 0, null, InjectedBug.NONE, false);
     public static final Constraints QUORUMS = new Constraints(0, 0, null, InjectedBug.NONE, true);
-
   }
 }

@@ -179,7 +179,16 @@ public final class Simulation {
     world
         .recorder()
         .add(() ->
-            new JournalEvent.ClusterStarted(settings.rule(), settings.topology().text(), settings.hopNanos(), settings.seed(), settings.isLogged(), settings.bug(), GossipSettings.withInterval(settings.syncIntervalNanos()), null, null));
+            new JournalEvent.ClusterStarted(
+                settings.rule(),
+                settings.topology().text(),
+                settings.hopNanos(),
+                settings.seed(),
+                settings.isLogged(),
+                settings.bug(),
+                GossipSettings.withInterval(settings.syncIntervalNanos()),
+                null,
+                null));
     if (settings.bug() == InjectedBug.AMNESIA) {
       world.recorder().add(() -> new JournalEvent.AmnesiaChanged(true));
     }

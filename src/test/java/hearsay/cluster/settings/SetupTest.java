@@ -67,7 +67,8 @@ class SetupTest {
   void momentThatNoClusterCouldHaveGivesValidSettings() {
     var journal = new Journal(() -> 0, Journal.DEFAULT_CAPACITY);
     journal.append(
-        new JournalEvent.ClusterStarted(Rule.LWW, "torus", 0, 1, true, InjectedBug.SUMS, null, null, null));
+        new JournalEvent.ClusterStarted(
+            Rule.LWW, "torus", 0, 1, true, InjectedBug.SUMS, null, null, null));
 
     assertThat(OWN.at(journal.latest()))
         .isEqualTo(new ClusterSettings(Rule.LWW.maxNodes(), Rule.LWW, Topology.STAR, 1_000, 7));

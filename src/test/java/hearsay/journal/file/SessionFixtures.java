@@ -45,7 +45,8 @@ public final class SessionFixtures {
 
   static byte[] packed(Recording session) throws IOException {
     var out = new ByteArrayOutputStream();
-    RecordingWriter.write(out, session, session.journal().recordedUntil(session.journal().end()), part -> {});
+    RecordingWriter.write(
+        out, session, session.journal().recordedUntil(session.journal().end()), part -> {});
     return out.toByteArray();
   }
 

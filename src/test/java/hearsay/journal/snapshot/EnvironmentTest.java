@@ -47,13 +47,16 @@ class EnvironmentTest {
     assertThat(environment().isAmnesiac()).isTrue();
 
     story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true));
-    assertThat(environment()).isEqualTo(new Environment(true, false, null, null));
+    assertThat(environment())
+        .isEqualTo(
+            new Environment(true, false, null, null, null, null, null, null, null, null, null));
   }
 
   @Test
   void aClusterSaysWhichLawItBreaks() {
     story.happens(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null, null, null));
+        new JournalEvent.ClusterStarted(
+            Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null, null, null));
     assertThat(environment().bug()).isEqualTo(InjectedBug.EARLY_ACK);
 
     story.happens(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false));

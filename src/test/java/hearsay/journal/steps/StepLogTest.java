@@ -291,7 +291,9 @@ class StepLogTest {
           .hasToString("[add 1 at n1, cut n1-n2, crash n1]");
 
       StepRunner.perform(cluster, new Step.Restart("n2"));
-      assertThat(log.steps()).hasSize(4).isEqualTo(StepLog.of(cluster.journal().recordedUntil(cluster.journal().end())));
+      assertThat(log.steps())
+          .hasSize(4)
+          .isEqualTo(StepLog.of(cluster.journal().recordedUntil(cluster.journal().end())));
     }
   }
 

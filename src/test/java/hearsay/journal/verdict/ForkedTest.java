@@ -148,7 +148,8 @@ class ForkedTest {
   @Test
   void whatMergingByAdditionMadeOfAClickIsNotAcknowledgedByARestart() {
     var started =
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.ADDITION, null, null, null);
+        new JournalEvent.ClusterStarted(
+            Rule.PN, "mesh", 0, 1, true, InjectedBug.ADDITION, null, null, null);
     var story = Story.logged(Rule.PN).happens(started).start("n1").click("n1", 1);
     var inflated = PnCounter.empty().plus(story.node("n1").actor(), 619, 0);
 

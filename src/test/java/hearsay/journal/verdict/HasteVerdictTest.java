@@ -16,7 +16,8 @@ class HasteVerdictTest {
   private final Story story =
       Story.of(Rule.PN)
           .happens(
-              new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null, null, null))
+              new JournalEvent.ClusterStarted(
+                  Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null, null, null))
           .start("n1")
           .start("n2");
 

@@ -81,7 +81,8 @@ public final class CartWorld {
     var timeMillis = nowMillis + offsets.getOrDefault(node, 0L);
     var update = new Update(operation, actor, history.tally(actor).increments(), timeMillis);
     var after = put(node, history, merges.apply(before.payload(), update));
-    journal.append(new JournalEvent.OperationsApplied(node, 1, 0, before, after, null, update, null));
+    journal.append(
+        new JournalEvent.OperationsApplied(node, 1, 0, before, after, null, update, null));
   }
 
   private void merge(String from, String to) {

@@ -44,7 +44,8 @@ class TimerRingsTest {
     long nanos = now.atNanos() + laterNanos;
     var moment = new ShownMoment(now, now, List.of(), true, true, nanos, 0);
     var landings = new LandingFinder().at(story.spread(1), now, nanos, false);
-    return TimerRings.of(moment, Lag.of(now).withSides(now.groups()), landings, GraphWorld.mesh(3).plan())
+    return TimerRings.of(
+            moment, Lag.of(now).withSides(now.groups()), landings, GraphWorld.mesh(3).plan())
         .left();
   }
 }

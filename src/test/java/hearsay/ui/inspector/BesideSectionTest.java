@@ -39,7 +39,8 @@ class BesideSectionTest {
     var here = Story.of(Rule.PN, "n1").applied("n1", 1);
     var there = Story.of(Rule.PN);
     there.happens(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, InjectedBug.ADDITION, null, null, null));
+        new JournalEvent.ClusterStarted(
+            Rule.PN, "mesh", 0, 1, false, InjectedBug.ADDITION, null, null, null));
 
     assertThat(told(here.snapshot(), there.start("n1").applied("n1", 2).snapshot()))
         .contains(

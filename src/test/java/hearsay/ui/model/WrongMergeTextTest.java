@@ -30,7 +30,8 @@ class WrongMergeTextTest {
   private static Story three(InjectedBug mistake) {
     return Story.of(Rule.PN)
         .happens(
-            new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, mistake.appliesTo(Rule.PN, true), mistake, null, null, null))
+            new JournalEvent.ClusterStarted(
+                Rule.PN, "mesh", 0, 1, mistake.appliesTo(Rule.PN, true), mistake, null, null, null))
         .happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")))
         .start("n1")
         .start("n2")

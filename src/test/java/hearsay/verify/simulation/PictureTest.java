@@ -35,7 +35,8 @@ class PictureTest {
     var most = mistake == InjectedBug.ADDITION ? 3 : 5;
     for (var seed = 0; seed < RUNS; seed++) {
       var schedule =
-          foreseeable(Schedule.generate(seed, new Schedule.Constraints(2, most, rule, mistake, false)));
+          foreseeable(
+              Schedule.generate(seed, new Schedule.Constraints(2, most, rule, mistake, false)));
       var entries = Simulation.demonstrate(schedule).stream().limit(MAX_ENTRIES).toList();
 
       assertThat(Hindsight.refuted(entries)).as("seed %d", seed).isEmpty();

@@ -1,9 +1,8 @@
 package hearsay.engine.net.discovery;
 
-import java.util.SequencedMap;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /// Cache of parsed peer lists, shared so that a process parses each list only once. Thread-safe.
 final class ListingCache {
@@ -20,8 +19,8 @@ final class ListingCache {
 
   synchronized void keep(Key key, PeerListing listing) {
     listings.put(key, listing);
-if (listings.size() > CAPACITY) {
-listings.pollFirstEntry();
-}
+    if (listings.size() > CAPACITY) {
+      listings.pollFirstEntry();
+    }
   }
 }

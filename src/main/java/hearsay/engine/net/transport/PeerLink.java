@@ -86,7 +86,9 @@ final class PeerLink {
       return shouldReport() ? LossReason.SEVERED.detail() : null;
     } else if (connection != null) {
       queue.add(message, true);
-      flush(connection);
+      if (!connection.isWriting()) { // otherwise the socket is full, and the selector resumes
+        writeQueued(connection);
+      }
     } else if (dial != null) {
       queue.add(message, false);
     } else if (System.nanoTime() - retryAtNanos < 0) {
@@ -112,14 +114,6 @@ final class PeerLink {
     var attempt = new Dial(peer, this, links);
     Thread.ofVirtual().name("hearsay-dial").start(attempt);
     dial = attempt; // assigned last, because starting the thread can fail
-  }
-
-  private void flush(OutgoingConnection open) {
-    // The socket is full, and the selector will resume the write.
-    if (open.isWriting()) {
-      return;
-    }
-    writeQueued(open);
   }
 
   private void writeQueued(OutgoingConnection open) {

@@ -121,10 +121,6 @@ final class TcpListener {
     return partialFrames;
   }
 
-  int partialFrameBytes() {
-    return partialFrames.bytes();
-  }
-
   boolean isListening() {
     return server.isOpen();
   }

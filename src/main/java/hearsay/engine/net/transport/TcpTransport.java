@@ -191,7 +191,7 @@ public final class TcpTransport implements Transport {
   }
 
   int partialFrameBytes() {
-    return incoming.partialFrameBytes();
+    return incoming.partialFrames().bytes();
   }
 
   private void close(boolean isReset) {

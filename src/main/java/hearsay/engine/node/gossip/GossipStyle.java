@@ -1,7 +1,7 @@
 package hearsay.engine.node.gossip;
 
-import java.util.Locale;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,8 +18,6 @@ public enum GossipStyle {
 
   /// The styles that work in rounds.
   public static final List<GossipStyle> IN_ROUNDS = List.of(PUSH, PULL, PUSH_PULL);
-
-  
 
   /// Returns the name in options, stories and lessons.
   public String keyword() {

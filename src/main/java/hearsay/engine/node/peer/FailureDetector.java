@@ -13,7 +13,6 @@ public record FailureDetector(PeerTable peers, long syncIntervalNanos) {
   /// The probe timeout, in sync intervals. It is long enough for a round trip on a slow link.
   private static final int TIMEOUT_INTERVALS = 2;
 
-
   /// Starts the peer's timeout, unless an earlier probe is still unanswered.
   public void probeSent(Peer peer, long nowNanos) {
     if (peer.probedNanos == Peer.NEVER) {

@@ -4,6 +4,7 @@ import hearsay.base.text.Detail;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.engine.protocol.PeerAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -243,10 +244,7 @@ public final class PeerTable {
     var candidates = select(matches);
     int size = Math.min(count, candidates.size());
     for (int i = 0; i < size; i++) {
-      int j = random.nextInt(i, candidates.size());
-      var chosen = candidates.get(j);
-      candidates.set(j, candidates.get(i));
-      candidates.set(i, chosen);
+      Collections.swap(candidates, i, random.nextInt(i, candidates.size()));
     }
     return candidates.subList(0, size);
   }

@@ -161,7 +161,10 @@ public final class PageExport {
       Path file,
       DoubleConsumer progress)
       throws IOException {
-    var journal = recording.journal().recordedUntil(recording.journal().end()); // a live journal keeps growing
+    var journal =
+        recording
+            .journal()
+            .recordedUntil(recording.journal().end()); // a live journal keeps growing
     long first = Math.clamp(range.from(), journal.begin(), journal.end());
     var presses =
         PagePress.of(journal, first, Math.clamp(range.to(), first, journal.end()), options);

@@ -8,7 +8,6 @@ import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,7 +2,6 @@ package hearsay.verify.simulation.scale;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.Arrays;
 
 /// Records how many hops an update took to reach each node. The thread that runs a shard writes

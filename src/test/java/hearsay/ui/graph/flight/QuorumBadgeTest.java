@@ -6,7 +6,6 @@ import hearsay.base.text.Texts;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.Story;
 import hearsay.journal.description.Description;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.QuorumStory;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.model.pulse.ShownMessages;

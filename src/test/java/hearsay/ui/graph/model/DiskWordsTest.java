@@ -17,7 +17,8 @@ import hearsay.ui.graph.GraphWorld;
 import org.junit.jupiter.api.Test;
 
 class DiskWordsTest {
-  private static final Environment LOGGED = new Environment(true, false, null, null);
+  private static final Environment LOGGED =
+      new Environment(true, false, null, null, null, null, null, null, null, null, null);
 
   @Test
   void logKeepsTheNodesOwnOperations() {
@@ -39,7 +40,21 @@ class DiskWordsTest {
     var node = GraphWorld.mesh(2).click("n1").crash("n1").snapshot().node("n1").orElseThrow();
 
     assertThat(RecoveryText.of(node, LOGGED)).matches(GRAPH.pattern("disk.own", ANY));
-    assertThat(RecoveryText.of(node, new Environment(true, false, null, InjectedBug.EARLY_ACK)))
+    assertThat(
+            RecoveryText.of(
+                node,
+                new Environment(
+                    true,
+                    false,
+                    null,
+                    InjectedBug.EARLY_ACK,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null,
+                    null)))
         .startsWith(GRAPH.text("disk.late"));
   }
 

@@ -119,7 +119,8 @@ class NewsWaysTest {
     var line =
         Story.of(Rule.PN)
             .happens(
-                new JournalEvent.ClusterStarted(Rule.PN, "line", 1, 1, false, InjectedBug.SILENCE, null, null, null))
+                new JournalEvent.ClusterStarted(
+                    Rule.PN, "line", 1, 1, false, InjectedBug.SILENCE, null, null, null))
             .start("n1")
             .start("n2")
             .start("n3")

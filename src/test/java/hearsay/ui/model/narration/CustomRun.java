@@ -78,7 +78,8 @@ final class CustomRun {
       var after = stateOf(before.history().plus(actor, up, down), updates, payload);
       states.put(node, after);
       story.happens(
-          new JournalEvent.OperationsApplied(node, up, down, before, after, null, rule.isCounter() ? null : update, null));
+          new JournalEvent.OperationsApplied(
+              node, up, down, before, after, null, rule.isCounter() ? null : update, null));
     } catch (RuleFault fault) {
       story.happens(new JournalEvent.RuleFailed(node, fault.detail()));
       story.happens(new JournalEvent.OperationsRefused(node, up, down, fault.detail()));

@@ -330,7 +330,8 @@ public class UpdateSummaryTest {
   void whoForgetsToForwardIsNotSaidToPassItOn() {
     var story = Story.of(Rule.PN);
     story.happens(
-        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, false, InjectedBug.SILENCE, null, null, null));
+        new JournalEvent.ClusterStarted(
+            Rule.PN, "mesh", 0, 1, false, InjectedBug.SILENCE, null, null, null));
     story.start("n1").start("n2").start("n3");
     story.happens(new JournalEvent.TopologyChanged("mesh", Story.mesh("n1", "n2", "n3")));
 

@@ -186,7 +186,8 @@ class WhyTextTest {
   }
 
   private void start(int nodes, InjectedBug mistake) {
-    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null, null, null));
+    journal.append(
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null, null, null));
     IntStream.rangeClosed(1, nodes)
         .forEach(i ->
             journal.append(
@@ -313,7 +314,8 @@ class WhyTextTest {
     var story =
         Story.of(Rule.PN)
             .happens(
-                new JournalEvent.ClusterStarted(Rule.PN, "mesh", 0, 1, true, InjectedBug.SILENCE, null, null, null));
+                new JournalEvent.ClusterStarted(
+                    Rule.PN, "mesh", 0, 1, true, InjectedBug.SILENCE, null, null, null));
     story
         .start("n1")
         .start("n2")

@@ -275,9 +275,7 @@ final class SpreadText {
     return received.contains(node)
         || now.external().holders().stream()
             .anyMatch(it ->
-                it.name().equals(node)
-                    && !totals.isEmpty()
-                    && it.state().history().covers(totals));
+                it.name().equals(node) && !totals.isEmpty() && it.state().history().covers(totals));
   }
 
   /// Whether a node mistakes the update for a duplicate, because the originating node lost its
@@ -286,8 +284,7 @@ final class SpreadText {
     return now.rule().type().hasHistory()
         && now.node(node)
             .filter(NodeSnapshot::isRunning)
-            .filter(
-                it -> it.state().history().covers(PnOperations.totals(spread.operation())))
+            .filter(it -> it.state().history().covers(PnOperations.totals(spread.operation())))
             .isPresent();
   }
 
