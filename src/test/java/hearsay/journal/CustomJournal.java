@@ -117,7 +117,7 @@ public final class CustomJournal {
     happens(new JournalEvent.OperationClicked(node, operation, entries().size()));
     happens(
         new JournalEvent.OperationsApplied(
-            node, tally.increments(), tally.decrements(), before, state(node), null, update));
+            node, tally.increments(), tally.decrements(), before, state(node), null, update, null));
   }
 
   private void deliver(String from, String to, boolean fails) {

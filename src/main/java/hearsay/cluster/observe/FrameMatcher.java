@@ -11,6 +11,7 @@ import hearsay.journal.Journal;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.ObservedEvents;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -122,17 +123,7 @@ public final class FrameMatcher {
 
   void delivered(FrameId id, Link link, NodeObservation.FrameHandled observation) {
     settle(id);
-    journal.append(
-        new JournalEvent.FrameDelivered(
-            key(id),
-            link,
-            observation.kind(),
-            observation.reception(),
-            observation.reason(),
-            observation.before(),
-            observation.after(),
-            null,
-            observation.handled()));
+    journal.append(ObservedEvents.delivery(key(id), link, observation));
     if (observation.reception() == Reception.CHANGED) {
       stateChanges.incrementAndGet();
     }

@@ -10,7 +10,6 @@ import hearsay.journal.event.ClientRequest;
 import hearsay.journal.event.ClientRequest.Status;
 import hearsay.journal.event.Consistency;
 import hearsay.journal.event.JournalEvent;
-import hearsay.journal.snapshot.PnOperations;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +104,7 @@ public final class RequestJournaler {
     private boolean isStale(CounterState result) {
       return switch (expected) {
         case null -> false;
-        case PnCounter writes -> !PnOperations.of(result).covers(writes);
+        case PnCounter writes -> !result.history().covers(writes);
         case VersionedCounter newest -> result.version().compareTo(newest.version()) < 0;
         case CustomCounterState _ -> throw Feature.QUORUMS.refused();
       };

@@ -6,6 +6,7 @@ import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
 import hearsay.engine.crdt.Operation;
+import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageSplitter;
 import hearsay.engine.protocol.PeerAddress;
@@ -64,6 +65,14 @@ final class Outbox {
 
   void acknowledge() {
     actions.add(new Effect.Acknowledge());
+  }
+
+  /// Acknowledges a batch and publishes the change that it made.
+  void acknowledge(Event.Operate operation, ReplicaState before, ReplicaState after) {
+    acknowledge();
+    publish(
+        new NodeObservation.OperationsApplied(
+            operation.increments(), operation.decrements(), before, after, null, null));
   }
 
   void refuse(Event.Operate operation, Detail reason) {

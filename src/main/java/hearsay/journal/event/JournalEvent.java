@@ -93,18 +93,7 @@ public sealed interface JournalEvent {
     }
 
     public ClusterStarted(Rule rule, String topology, long hopNanos, long seed, boolean isLogged) {
-      this(rule, topology, hopNanos, seed, isLogged, null, null);
-    }
-
-    public ClusterStarted(
-        Rule rule,
-        String topology,
-        long hopNanos,
-        long seed,
-        boolean isLogged,
-        @Nullable InjectedBug bug,
-        @Nullable GossipSettings customGossip) {
-      this(rule, topology, hopNanos, seed, isLogged, bug, customGossip, null, null);
+      this(rule, topology, hopNanos, seed, isLogged, null, null, null, null);
     }
   }
 
@@ -294,19 +283,8 @@ public sealed interface JournalEvent {
       @Nullable StampedOperation broadcast)
       implements OperationEvent {
     public OperationsApplied(
-        String node,
-        long increments,
-        long decrements,
-        ReplicaState before,
-        ReplicaState after,
-        @Nullable TraceNote note,
-        @Nullable Update update) {
-      this(node, increments, decrements, before, after, note, update, null);
-    }
-
-    public OperationsApplied(
         String node, long increments, long decrements, ReplicaState before, ReplicaState after) {
-      this(node, increments, decrements, before, after, null, null);
+      this(node, increments, decrements, before, after, null, null, null);
     }
 
     /// Whether this event creates an update that can spread to other nodes.
@@ -385,6 +363,23 @@ public sealed interface JournalEvent {
     /// Returns [#handled], or an empty list.
     public List<Handling> handlings() {
       return handled == null ? List.of() : handled;
+    }
+
+    /// Returns the operations that had the outcome, in order.
+    public List<StampedOperation> operations(Handling.Outcome outcome) {
+      return handlings().stream()
+          .filter(it -> it.outcome() == outcome)
+          .map(Handling::operation)
+          .toList();
+    }
+
+    /// Whether the message was a duplicate, released operations or resent new ones. Rounds with
+    /// several peers often resend the same operations, so a redundant resend is routine.
+    public boolean isRemarkable() {
+      return kind == MessageKind.RESEND
+          ? !operations(Handling.Outcome.DELIVERED).isEmpty()
+          : !operations(Handling.Outcome.RELEASED).isEmpty()
+              || !operations(Handling.Outcome.DISCARDED).isEmpty();
     }
   }
 

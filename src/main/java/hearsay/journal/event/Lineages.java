@@ -77,8 +77,7 @@ public record Lineages(
   }
 
   public Lineages removed(String node) {
-    return new Lineages(
-        nodes.minus(node), byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
+    return withNodes(nodes.minus(node));
   }
 
   public Lineages applied(String node, long increments, long decrements, VersionedCounter after) {
@@ -102,14 +101,8 @@ public record Lineages(
 
   /// Returns the `Lineage` of a state that the node sent, even if the node has since changed state.
   public Lineage sent(String node, VersionedCounter state) {
-    var sender = nodes.get(node);
-    if (sender == null) {
-      return new Lineage(OperationSet.EMPTY, new Lineage.Origin(node, state));
-    }
-    return sender
-        .find(state)
-        .map(this::resolve)
-        .orElseGet(() -> new Lineage(OperationSet.EMPTY, new Lineage.Origin(node, state)));
+    var origin = new Lineage.Origin(node, state);
+    return at(origin).map(this::resolve).orElseGet(() -> new Lineage(OperationSet.EMPTY, origin));
   }
 
   public Lineages adopted(String node, Lineage lineage, VersionedCounter after) {
@@ -156,10 +149,7 @@ public record Lineages(
         changed = changed.plus(name, corrected);
       }
     }
-    return changed == nodes
-        ? this
-        : new Lineages(
-            changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
+    return changed == nodes ? this : withNodes(changed);
   }
 
   public Lineages observed(String node, OperationSet causalPast) {
@@ -171,8 +161,7 @@ public record Lineages(
 
   /// Returns the operations that the node's current state includes.
   public OperationSet heldBy(String node) {
-    var lineages = nodes.get(node);
-    return lineages == null ? OperationSet.EMPTY : resolve(lineages.lineage()).operations();
+    return resolve(nodeOrNew(node).lineage()).operations();
   }
 
   /// Returns the operations that the node's current state included when the node reached it, before
@@ -189,8 +178,7 @@ public record Lineages(
   }
 
   public OperationSet causalPastOf(String node) {
-    var lineages = nodes.get(node);
-    return lineages == null ? OperationSet.EMPTY : lineages.causalPast().union(heldBy(node));
+    return heardOf(node).union(heldBy(node));
   }
 
   public Lineages withLosses(OperationSet nowInFlight, OperationSet nowLost) {
@@ -208,15 +196,7 @@ public record Lineages(
               node.getKey(),
               NodeLineage.of(now.state(), resolve(now.lineage()), causalPastOf(node.getKey())));
     }
-    return new Lineages(
-        changed,
-        byOrigin,
-        decrements,
-        next,
-        OperationSet.EMPTY,
-        lost.union(onlyInFlight),
-        untracked,
-        hasExternal);
+    return withNodes(changed).withLosses(OperationSet.EMPTY, lost.union(onlyInFlight));
   }
 
   public Tally lostOf(String node) {
@@ -297,19 +277,15 @@ public record Lineages(
   }
 
   private NodeLineage nodeOrNew(String node) {
-    var known = nodes.get(node);
-    return known == null ? NodeLineage.EMPTY : known;
+    return nodes.getOrDefault(node, NodeLineage.EMPTY);
   }
 
   private Lineages withNode(String node, NodeLineage changed) {
+    return withNodes(nodes.plus(node, changed));
+  }
+
+  private Lineages withNodes(PMap<String, NodeLineage> changed) {
     return new Lineages(
-        nodes.plus(node, changed),
-        byOrigin,
-        decrements,
-        next,
-        onlyInFlight,
-        lost,
-        untracked,
-        hasExternal);
+        changed, byOrigin, decrements, next, onlyInFlight, lost, untracked, hasExternal);
   }
 }

@@ -29,6 +29,7 @@ import hearsay.journal.snapshot.NodeActivityText;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import hearsay.journal.snapshot.RuleFaults;
+import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashTreePMap;
@@ -74,15 +75,14 @@ public final class ClusterFold {
 
   /// Returns a snapshot with the entry applied. Many entries are faster to apply at once.
   public static ClusterSnapshot apply(ClusterSnapshot start, JournalEntry entry) {
-    var fold = new ClusterFold(start);
-    fold.accept(entry);
-    return fold.snapshot();
+    return apply(start, List.of(entry));
   }
 
   /// Returns a snapshot whose position and time are just after `entry`, without applying its event.
   public static ClusterSnapshot skip(ClusterSnapshot start, JournalEntry entry) {
     var fold = new ClusterFold(start);
-    fold.skip(entry);
+    fold.atNanos = entry.atNanos();
+    fold.position = entry.position() + 1;
     return fold.snapshot();
   }
 
@@ -131,11 +131,6 @@ public final class ClusterFold {
         || (!rule.type().hasHistory() && groups != reachability.groups())) {
       updateLosses();
     }
-  }
-
-  private void skip(JournalEntry entry) {
-    atNanos = entry.atNanos();
-    position = entry.position() + 1;
   }
 
   private void dispatch(JournalEntry entry) {
@@ -359,19 +354,19 @@ public final class ClusterFold {
   }
 
   private void operationsRefused(JournalEvent.OperationsRefused event) {
-    operations.refused(event);
+    operations.failed(event.node(), event.increments(), event.decrements());
     nodes.setActivity(event.node(), NodeActivityText.refused(event.reason()), atNanos);
   }
 
   private void operationsInDoubt(JournalEvent.OperationsInDoubt event) {
-    operations.inDoubt(event);
+    operations.failed(event.node(), event.increments(), event.decrements());
     var asked = new Tally(event.increments(), event.decrements());
     nodes.setActivity(event.node(), NodeActivityText.inDoubt(asked, event.reason()), atNanos);
   }
 
   private void frameSent(JournalEvent.FrameSent event) {
     operations.markSettled();
-    links.sent(event.link(), event.frame().connection(), event.bytes());
+    links.update(event.link(), old -> old.sent(event.frame().connection(), event.bytes()));
     if (event.message() instanceof Message.Delta(var delta)) {
       links.pushed(event.link(), delta);
     }
@@ -402,7 +397,7 @@ public final class ClusterFold {
 
   private void frameHeld(JournalEvent.FrameHeld event) {
     if (flights.held(event)) {
-      links.duplicated(event.link());
+      links.update(event.link(), LinkSnapshot::duplicated);
     }
   }
 
@@ -461,7 +456,7 @@ public final class ClusterFold {
   }
 
   private void frameLost(JournalEvent.FrameLost event) {
-    links.lost(event.link(), event.reason());
+    links.update(event.link(), old -> old.lost(event.reason(), /* wasSent= */ true));
     var flight = flights.ended(event.frame());
     if (gossip != null && flight != null) {
       gossip.lost(flight);
@@ -495,7 +490,7 @@ public final class ClusterFold {
     if (nodes.isExternalLink(event.link())) {
       links.attached(event.link());
     }
-    links.faultsChanged(event.link(), event.faults());
+    links.update(event.link(), old -> old.withFaults(event.faults()));
     var link = links.get(event.link());
     if (link != null) {
       reachability = reachability.withLink(event.link(), link.isPassable());

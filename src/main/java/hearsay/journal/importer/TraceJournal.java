@@ -227,6 +227,7 @@ final class TraceJournal {
             before,
             after,
             new TraceNote(text, event.value(), false, event.clock()),
+            null,
             null));
   }
 

@@ -10,11 +10,11 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
 import hearsay.journal.event.CartNames;
-import hearsay.journal.event.Handlings;
 import hearsay.journal.event.JournalEvent.FrameDelivered;
 import hearsay.journal.landing.Landing.Outcome;
+import hearsay.journal.snapshot.ExpectedCart;
 import java.util.Collection;
-import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// Says in a few words what came of a landing that has no [SlotComparison].
@@ -43,7 +43,7 @@ public final class LandingWords {
   }
 
   private static String handled(FrameDelivered delivery) {
-    var released = Handlings.of(delivery, Handling.Outcome.RELEASED).size();
+    var released = delivery.operations(Handling.Outcome.RELEASED).size();
     if (released > 0) {
       return TEXTS.get("released", released);
     } else if (delivery.handlings().stream().anyMatch(Handling::isApplied)) {
@@ -59,19 +59,13 @@ public final class LandingWords {
 
   private static String change(ReplicaState before, ReplicaState after) {
     return switch (after) {
-      case CartState next -> change(items(before), next);
+      case CartState next ->
+          change(ExpectedCart.cartOf(before).map(CartState::items).orElse(Set.of()), next);
       case CounterState _ ->
           TEXTS.get(
               "change",
               Description.value(before, NumberText::of),
               Description.value(after, NumberText::of));
-    };
-  }
-
-  private static Collection<Item> items(ReplicaState state) {
-    return switch (state) {
-      case CartState cart -> cart.items();
-      case CounterState _ -> List.of();
     };
   }
 

@@ -117,6 +117,14 @@ public record ClusterSnapshot(
   }
 
   public ClusterSnapshot withNames(List<String> names) {
+    return with(links, environment.withNames(names));
+  }
+
+  public ClusterSnapshot withLinks(PMap<Link, LinkSnapshot> others) {
+    return with(others, environment);
+  }
+
+  private ClusterSnapshot with(PMap<Link, LinkSnapshot> links, Environment environment) {
     return new ClusterSnapshot(
         position,
         atNanos,
@@ -128,7 +136,7 @@ public record ClusterSnapshot(
         nodes,
         links,
         flights,
-        environment.withNames(names),
+        environment,
         operations,
         reachability,
         trackedRequests,
@@ -391,6 +399,11 @@ public record ClusterSnapshot(
   /// [ExternalPeers#mayBridge].
   public PVector<Group> groups() {
     return reachability.groups();
+  }
+
+  /// Returns the members of a side that exist in this snapshot.
+  public Stream<NodeSnapshot> members(Group side) {
+    return side.members().stream().flatMap(name -> node(name).stream());
   }
 
   /// Returns how the [#groups] stand in a picture, from left to right.

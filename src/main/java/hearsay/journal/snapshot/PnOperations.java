@@ -2,7 +2,6 @@ package hearsay.journal.snapshot;
 
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
-import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.JournalEvent;
@@ -16,24 +15,13 @@ import java.util.TreeMap;
 public final class PnOperations {
   private PnOperations() {}
 
-  /// Returns [ReplicaState#history], which is empty for a versioned counter.
-  public static PnCounter of(ReplicaState state) {
-    return state.history();
-  }
-
   public static PnCounter of(Map<ActorId, Tally> operations) {
-    var state = PnCounter.empty();
-    for (var entry : operations.entrySet()) {
-      if (!entry.getValue().equals(Tally.ZERO)) {
-        state = state.merge(PnCounter.of(entry.getKey(), entry.getValue()));
-      }
-    }
-    return state;
+    return PnCounter.of(new TreeMap<>(operations));
   }
 
   /// Returns the PN-counter entry that the operation changed; empty for a versioned counter.
   public static PnCounter totals(JournalEvent.OperationsApplied operation) {
-    return of(operation.after()).deltaSince(of(operation.before()));
+    return operation.after().history().deltaSince(operation.before().history());
   }
 
   /// Returns the totals in a message. An operation holds no totals; see [Message#operations].
@@ -64,7 +52,7 @@ public final class PnOperations {
   public static PnCounter join(Collection<NodeSnapshot> nodes) {
     var joined = PnCounter.empty();
     for (var node : nodes) {
-      var state = of(node.state());
+      var state = node.state().history();
       // Most states are equal, so most merges can be skipped.
       joined = isSame(joined, state) ? joined : joined.merge(state);
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +23,7 @@ final class InFlightArrows {
   private static final long SWEEP_NANOS = 100_000_000L;
 
   private final Map<FrameKey, Arrow> inFlight = new HashMap<>();
-  private final Map<FrameKey, Arrow> recent =
-      new LinkedHashMap<>() {
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<FrameKey, Arrow> eldest) {
-          return size() > MAX_RECENT;
-        }
-      };
+  private final SequencedMap<FrameKey, Arrow> recent = new LinkedHashMap<>();
   private long sweptNanos;
 
   void add(Arrow arrow) {
@@ -52,6 +47,9 @@ final class InFlightArrows {
   void ended(Arrow arrow) {
     inFlight.remove(arrow.key());
     recent.put(arrow.key(), arrow);
+    if (recent.size() > MAX_RECENT) {
+      recent.pollFirstEntry();
+    }
   }
 
   /// Returns the messages whose outcome will never be recorded: those that are long overdue, and

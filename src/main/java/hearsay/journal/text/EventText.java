@@ -17,6 +17,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
+import hearsay.journal.event.TraceNote;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
 import java.util.Locale;
@@ -258,7 +259,7 @@ public final class EventText {
 
   private static String applied(JournalEvent.OperationsApplied applied) {
     if (applied.note() != null) {
-      return TraceNoteText.localEvent(applied, applied.note());
+      return withReason(applied.node(), traced(applied.note()));
     }
     var update = applied.update();
     var what =
@@ -271,6 +272,15 @@ public final class EventText {
       case CartState cart ->
           TEXTS.get("operation.cart", applied.node(), what, CartNames.items(cart.items()));
     };
+  }
+
+  /// Describes an imported event in the trace's own words.
+  private static String traced(TraceNote note) {
+    if (note.value() == null) {
+      return note.text();
+    }
+    var now = TEXTS.get("trace.value", note.value().toString());
+    return note.text().isEmpty() ? now : note.text() + ", " + now;
   }
 
   private static String clock(JournalEvent.ClockChanged changed) {

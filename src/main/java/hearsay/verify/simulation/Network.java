@@ -88,10 +88,7 @@ final class Network {
   /// Returns the merged state of all running nodes. The result is empty if the cluster uses the
   /// versioned counter.
   PnCounter mergedState() {
-    return states().stream()
-        .filter(PnCounter.class::isInstance)
-        .map(PnCounter.class::cast)
-        .reduce(PnCounter.empty(), PnCounter::merge);
+    return states().stream().map(CounterState::history).reduce(PnCounter.empty(), PnCounter::merge);
   }
 
   void add(Machine added) {
@@ -173,11 +170,9 @@ final class Network {
   }
 
   private void close(Channel channel, Detail reason) {
-    if (channel.connection != 0) {
-      long connection = channel.connection;
-      channel.connection = 0;
-      recorder.add(() -> new JournalEvent.SocketClosed(channel.link, connection, reason));
-    }
+    long connection = channel.connection;
+    channel.connection = 0;
+    recorder.add(() -> new JournalEvent.SocketClosed(channel.link, connection, reason));
   }
 
   private void notifyLater(Machine machine, Event event) {

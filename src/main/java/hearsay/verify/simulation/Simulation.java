@@ -186,7 +186,9 @@ public final class Simulation {
                 settings.seed(),
                 settings.isLogged(),
                 settings.bug(),
-                GossipSettings.withInterval(settings.syncIntervalNanos())));
+                GossipSettings.withInterval(settings.syncIntervalNanos()),
+                null,
+                null));
     if (settings.bug() == InjectedBug.AMNESIA) {
       world.recorder().add(() -> new JournalEvent.AmnesiaChanged(true));
     }

@@ -17,7 +17,7 @@ class HasteVerdictTest {
       Story.of(Rule.PN)
           .happens(
               new JournalEvent.ClusterStarted(
-                  Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null))
+                  Rule.PN, "mesh", 0, 1, true, InjectedBug.EARLY_ACK, null, null, null))
           .start("n1")
           .start("n2");
 

@@ -186,7 +186,8 @@ class WhyTextTest {
   }
 
   private void start(int nodes, InjectedBug mistake) {
-    journal.append(new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null));
+    journal.append(
+        new JournalEvent.ClusterStarted(Rule.PN, "mesh", 1, 1, false, mistake, null, null, null));
     IntStream.rangeClosed(1, nodes)
         .forEach(i ->
             journal.append(
@@ -314,7 +315,7 @@ class WhyTextTest {
         Story.of(Rule.PN)
             .happens(
                 new JournalEvent.ClusterStarted(
-                    Rule.PN, "mesh", 0, 1, true, InjectedBug.SILENCE, null));
+                    Rule.PN, "mesh", 0, 1, true, InjectedBug.SILENCE, null, null, null));
     story
         .start("n1")
         .start("n2")
