@@ -1,6 +1,5 @@
 package hearsay.story;
 
-import hearsay.engine.crdt.CounterState;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
 import hearsay.journal.event.JournalEvent;
@@ -38,8 +37,7 @@ public record ShownNumbers(Set<BigInteger> numbers) {
     var now = played.base();
     for (long position : Stream.concat(steps, Stream.of(played.end())).toList()) {
       now = played.snapshotAt(position, now);
-      if (now.rounds().isOn()
-          || !now.running().stream().allMatch(it -> it.state() instanceof CounterState)) {
+      if (now.rounds().isOn() || !now.rule().type().isCounter() || now.rule().isCustom()) {
         return UNKNOWN;
       }
       now.running().forEach(it -> numbers.add(it.shownValue()));

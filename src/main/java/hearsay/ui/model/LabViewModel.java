@@ -854,7 +854,7 @@ public final class LabViewModel implements AutoCloseable {
     // The confirmation of a heal must not hide the merge that follows it.
     var wasMerging = isMerging;
     isMerging = narrated.lineTopic() == ClaimKind.MERGE_AFTER_HEAL && narrated.showsMerge();
-    if (isMerging && !wasMerging) {
+    if (isMerging && !wasMerging && !captions.currentProperty().get().concernsClass()) {
       captions.withdrawOutdated();
     }
   }

@@ -1,5 +1,6 @@
 package hearsay.ui.model.editor;
 
+import hearsay.cluster.clock.Pace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.Rule;
@@ -80,6 +81,17 @@ class TrialsTest {
     back();
     assertThat(author.lab.value("n2")).isEqualTo(2);
     assertThat(isMarked()).isTrue();
+  }
+
+  @Test
+  void offersOutlastTheMergeThatTheTrialEndsIn() {
+    author.act(() -> author.model.pace().change(Pace.LECTURE_HOP_NANOS));
+    playToTheAnswer(/* hasEditor= */ true);
+
+    choose(Rule.PN);
+    IntStream.range(0, 40).forEach(_ -> ClickedDemo.idle(author, 0.25));
+
+    assertThat(author.offer("change.keep")).isPresent();
   }
 
   @Test
