@@ -50,7 +50,7 @@ final class AnimationExport {
 
   private static final int SAMPLES = 5;
 
-  /// The number of levels per channel that [GifPalette] distinguishes.
+  /// The number of strengths at which a GIF's palette has each colour of a fading effect.
   private static final int FADE_STEPS = 16;
 
   /// The number of state changes that fit in an animation at the timeline's slow-motion speed.

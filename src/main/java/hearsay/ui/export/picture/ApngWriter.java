@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// stores only the rectangle that changed. Viewers without APNG support show the first frame.
 final class ApngWriter implements AnimationWriter {
   private static final int SIGNATURE_BYTES = 8;
-  private static final int CENTIS = 100;
+  private static final int FRAME_CONTROL_BYTES = 26;
+private static final short CENTIS = 100;
 
   private final ByteArrayOutputStream frames = new ByteArrayOutputStream();
   private byte[] header = new byte[0];
@@ -34,17 +35,10 @@ final class ApngWriter implements AnimationWriter {
             ? new ChangedArea(0, 0, width, height)
             : ChangedArea.of(i -> before[i] != argb[i], width, height);
     previous = argb;
-    var control = new ByteArrayOutputStream();
-    var out = new DataOutputStream(control);
-    out.writeInt(sequence++);
-    out.writeInt(part.width());
-    out.writeInt(part.height());
-    out.writeInt(part.x());
-    out.writeInt(part.y());
-    out.writeShort(centis);
-    out.writeShort(CENTIS);
-    out.writeShort(0); // dispose_op NONE, blend_op SOURCE
-    chunk(frames, "fcTL", control.toByteArray());
+    var control = ByteBuffer.allocate(FRAME_CONTROL_BYTES).putInt(sequence++);
+control.putInt(part.width()).putInt(part.height()).putInt(part.x()).putInt(part.y());
+// The last two bytes stay 0: dispose_op NONE, blend_op SOURCE.
+chunk(frames, "fcTL", control.putShort((short) centis).putShort(CENTIS).array());
     var image = new BufferedImage(part.width(), part.height(), BufferedImage.TYPE_INT_RGB);
     image.setRGB(0, 0, part.width(), part.height(), argb, part.y() * width + part.x(), width);
     addFrame(image);

@@ -42,7 +42,8 @@ final class GifWriter implements AnimationWriter {
   public void add(int[] argb, int width, int height, int centis) throws IOException {
     var indexes = new byte[argb.length];
     for (var i = 0; i < argb.length; i++) {
-      indexes[i] = palette.index(argb[i]);
+      // Most pixels have the colour of their neighbour.
+indexes[i] = i > 0 && argb[i] == argb[i - 1] ? indexes[i - 1] : palette.index(argb[i]);
     }
     var before = previous;
     var isFirst = before == null;
@@ -83,22 +84,14 @@ final class GifWriter implements AnimationWriter {
       loop.setAttribute("authenticationCode", "2.0");
       // Sub-block 1 holds the loop count; 0 means forever.
       loop.setUserObject(new byte[] {1, 0, 0});
-      child(root, "ApplicationExtensions").appendChild(loop);
+      root.appendChild(new IIOMetadataNode("ApplicationExtensions")).appendChild(loop);
     }
     metadata.setFromTree(METADATA, root);
     return metadata;
   }
 
-  private static IIOMetadataNode child(IIOMetadataNode root, String name) {
-    for (var i = 0; i < root.getLength(); i++) {
-      if (root.item(i) instanceof IIOMetadataNode node && node.getNodeName().equals(name)) {
-        return node;
-      }
-    }
-    var node = new IIOMetadataNode(name);
-    root.appendChild(node);
-    return node;
-  }
+private static IIOMetadataNode child(IIOMetadataNode root, String name) {
+return (IIOMetadataNode) root.getElementsByTagName(name).item(0);}
 
   @Override
   public byte[] bytes() throws IOException {
