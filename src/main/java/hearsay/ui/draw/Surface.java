@@ -56,18 +56,7 @@ public interface Surface {
       double dash,
       double gap,
       int argb) {
-    var length = Math.hypot(x2 - x1, y2 - y1);
-    for (var at = 0.0; at < length; at += dash + gap) {
-      var from = at / length;
-      var to = Math.min(1, (at + dash) / length);
-      line(
-          x1 + (x2 - x1) * from,
-          y1 + (y2 - y1) * from,
-          x1 + (x2 - x1) * to,
-          y1 + (y2 - y1) * to,
-          thickness,
-          argb);
-    }
+    polyline(new double[] {x1, y1, x2, y2}, thickness, dash, gap, argb);
   }
 
   /// Draws a dashed line through points, whose x and y alternate in `coordinates`. It starts with a
@@ -97,6 +86,11 @@ public interface Surface {
 
   /// Draws one line of text with its baseline at `y`.
   void text(String text, double x, double y, Anchor anchor, double size, boolean isBold, int argb);
+
+  /// Draws one line of text so that its digits are centred on a point.
+  default void centred(String text, double x, double y, double size, boolean isBold, int argb) {
+    text(text, x, y + 0.36 * size, Anchor.MIDDLE, size, isBold, argb);
+  }
 
   /// Draws a stamp centred on a point. For speed, the position may be rounded to whole pixels.
   default void stamp(Stamp stamp, double x, double y) {

@@ -1,5 +1,7 @@
 package hearsay.ui.draw;
 
+import static hearsay.ui.draw.SvgSurface.format;
+
 import hearsay.base.text.Direction;
 import hearsay.ui.draw.Surface.Anchor;
 import java.util.List;
@@ -145,29 +147,19 @@ public final class SvgScene {
     }
     var right = x + width;
     var bottom = y + height;
-    return "M"
-        + at(x + corners[0], y)
-        + "H"
-        + SvgSurface.number(right - corners[1])
+    return format("M%s %sH%s", x + corners[0], y, right - corners[1])
         + arc(corners[1], right, y + corners[1])
-        + "V"
-        + SvgSurface.number(bottom - corners[2])
+        + format("V%s", bottom - corners[2])
         + arc(corners[2], right - corners[2], bottom)
-        + "H"
-        + SvgSurface.number(x + corners[3])
+        + format("H%s", x + corners[3])
         + arc(corners[3], x, bottom - corners[3])
-        + "V"
-        + SvgSurface.number(y + corners[0])
+        + format("V%s", y + corners[0])
         + arc(corners[0], x + corners[0], y)
         + "Z";
   }
 
   private static String arc(double radius, double x, double y) {
-    return radius == 0 ? "" : "A" + at(radius, radius) + " 0 0 1 " + at(x, y);
-  }
-
-  private static String at(double x, double y) {
-    return SvgSurface.number(x) + " " + SvgSurface.number(y);
+    return radius == 0 ? "" : format("A%s %s 0 0 1 %s %s", radius, radius, x, y);
   }
 
   private void shape(Shape shape, double x, double y) {
@@ -190,7 +182,7 @@ public final class SvgScene {
   private static String polyline(List<Double> points, double x, double y) {
     var path = new StringBuilder();
     for (var i = 0; i < points.size(); i += 2) {
-      path.append(i == 0 ? "M" : "L").append(at(x + points.get(i), y + points.get(i + 1)));
+      path.append(format(i == 0 ? "M%s %s" : "L%s %s", x + points.get(i), y + points.get(i + 1)));
     }
     return path.toString();
   }

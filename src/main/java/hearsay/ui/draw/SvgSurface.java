@@ -62,7 +62,7 @@ public final class SvgSurface implements Surface {
   public void wedge(double x, double y, double radius, double from, double to, int argb) {
     var path = new StringBuilder("M" + number(x) + " " + number(y));
     // One SVG arc cannot be a full circle, so the rim has two.
-    var arc = "A%s %s 0 0 1 ".formatted(number(radius), number(radius));
+    var arc = format("A%s %s 0 0 1 ", radius, radius);
     for (var i = 0; i <= 2; i++) {
       var angle = 2 * Math.PI * (from + i * (to - from) / 2);
       path.append(i == 0 ? "L" : arc).append(number(x + radius * Math.sin(angle)));
@@ -78,16 +78,8 @@ public final class SvgSurface implements Surface {
 
   @Override
   public void diamond(double x, double y, double radius, int argb) {
-    path("M%s %sl%s %sl%s %sl%s %sZ"
-            .formatted(
-                number(x - radius),
-                number(y),
-                number(radius),
-                number(-radius),
-                number(radius),
-                number(radius),
-                number(-radius),
-                number(radius)))
+    var shape = "M%s %sl%s %sl%s %sl%s %sZ";
+    path(format(shape, x - radius, y, radius, -radius, radius, radius, -radius, radius))
         .paint("fill", argb)
         .end();
   }
@@ -95,16 +87,9 @@ public final class SvgSurface implements Surface {
   @Override
   public void arrowhead(double x, double y, double dx, double dy, double halfWidth, int argb) {
     var ratio = halfWidth / Math.hypot(dx, dy);
-    path("M%s %sL%s %sL%s %sZ"
-            .formatted(
-                number(x + dx),
-                number(y + dy),
-                number(x - ratio * dy),
-                number(y + ratio * dx),
-                number(x + ratio * dy),
-                number(y - ratio * dx)))
-        .paint("fill", argb)
-        .end();
+    var base =
+        format("L%s %sL%s %sZ", x - ratio * dy, y + ratio * dx, x + ratio * dy, y - ratio * dx);
+    path(format("M%s %s", x + dx, y + dy) + base).paint("fill", argb).end();
   }
 
   @Override
@@ -225,7 +210,7 @@ public final class SvgSurface implements Surface {
 
   public void translated(double x, double y, Runnable shapes) {
     out.append("<g");
-    attribute("transform", "translate(%s %s)".formatted(number(x), number(y)));
+    attribute("transform", format("translate(%s %s)", x, y));
     out.append(">\n");
     shapes.run();
     out.append("</g>\n");
@@ -279,6 +264,11 @@ public final class SvgSurface implements Surface {
 
   void end() {
     out.append("/>\n");
+  }
+
+  /// Fills each `%s` of a template with a number.
+  static String format(String template, double... values) {
+    return template.formatted(Arrays.stream(values).mapToObj(SvgSurface::number).toArray());
   }
 
   static String number(double value) {
