@@ -20,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -144,7 +143,7 @@ final class LandingTracks {
   }
 
   private Stream<ChipPicture> chips(long millis) {
-    return Objects.requireNonNull(chips.floorEntry(millis)).getValue().stream();
+    return Track.at(chips, millis).stream();
   }
 
   private void addEnded(Moment moment, LandingStage stage, long millis) {

@@ -42,7 +42,6 @@ final class PageCards {
   static final double SMALLEST_ON_PHONE = 11;
 
   private static final double SMALLEST_ON_SLIDE = 7;
-  private static final double WIDEST_PHONE = 480;
   private static final int GONE = -1;
 
   /// What is drawn, and what the page's scripts know of it.
@@ -179,7 +178,7 @@ final class PageCards {
     return new CardDrawing.Shape(
         metrics,
         form == CardForm.BUFFER && metrics.size() != CardSize.TINY,
-        area.width() <= WIDEST_PHONE ? SMALLEST_ON_PHONE : SMALLEST_ON_SLIDE);
+        PageGraph.isPhone(area) ? SMALLEST_ON_PHONE : SMALLEST_ON_SLIDE);
   }
 
   private CardDrawing drawing(CardDrawing.Shape shape) {

@@ -34,7 +34,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.function.DoubleConsumer;
@@ -390,7 +389,7 @@ final class PageData {
     var room = new Box(area.x(), area.y(), area.width(), 2 * area.height());
     LongFunction<LandingStage> stages =
         millis -> {
-          var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
+          var plan = Track.at(plans, millis);
           var slots = states.slots(plan, area, form, millis);
           return new LandingStage(plan, slots, room, PagePictures.PALETTE);
         };

@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -194,20 +193,15 @@ final class PageGraph {
   NavigableMap<Long, CardPlan> plans(Set<String> names, InsideArea area) {
     var known = new HashMap<List<Object>, CardPlan>();
     var router = new LinkRouter();
-    var plans = new TreeMap<Long, CardPlan>();
-    moments.forEach((millis, moment) -> {
+    return changes(moment -> {
       var now = moment.sides().origin();
       var present = moment.sides().now().nodes().keySet();
       var cards = present.size() <= InsideArea.MAX_OPENED ? present : names;
       var plan =
           known.computeIfAbsent(
               List.of(cards, now.groups(), now.seats()), _ -> area.plan(cards, now).snapped());
-      plan = area.routed(plan, now, router);
-      if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
-        plans.put(millis, plan);
-      }
+      return area.routed(plan, now, router);
     });
-    return plans;
   }
 
   /// @param preferred the layout that replaces the window's, if any
@@ -215,10 +209,9 @@ final class PageGraph {
       CardPlan usual, Box area, Function<Arrangement, Optional<CardPlan>> preferred) {
     var known = new HashMap<Arrangement, CardPlan>();
     var router = new LinkRouter();
-    var plans = new TreeMap<Long, CardPlan>();
-    for (var moment : moments.entrySet()) {
-      var now = moment.getValue().sides().origin();
-      var top = moment.getValue().mergeHeight(area);
+    return changes(moment -> {
+      var now = moment.sides().origin();
+      var top = moment.mergeHeight(area);
       var plan =
           known.computeIfAbsent(
               Arrangement.of(now, usual, top),
@@ -228,11 +221,19 @@ final class PageGraph {
                       .orElseGet(() ->
                           it.apply(usual, area.width(), area.height(), now, Map.of(), text(area)))
                       .snapped());
-      plan = router.route(plan, now, new Box(0, top, area.width(), area.height() - top));
+      return router.route(plan, now, new Box(0, top, area.width(), area.height() - top));
+    });
+  }
+
+  /// Returns the plan of each moment at which it changes.
+  private NavigableMap<Long, CardPlan> changes(Function<Moment, CardPlan> planner) {
+    var plans = new TreeMap<Long, CardPlan>();
+    moments.forEach((millis, moment) -> {
+      var plan = planner.apply(moment);
       if (plans.isEmpty() || !plans.lastEntry().getValue().equals(plan)) {
-        plans.put(moment.getKey(), plan);
+        plans.put(millis, plan);
       }
-    }
+    });
     return plans;
   }
 
@@ -243,13 +244,7 @@ final class PageGraph {
     plans.forEach((millis, plan) -> shown.set(millis, distinct.indexOf(plan)));
     var links = new Track();
     moments.forEach((millis, moment) ->
-        links.set(
-            millis,
-            links(
-                moment,
-                area,
-                Objects.requireNonNull(plans.floorEntry(millis)).getValue(),
-                pictures)));
+        links.set(millis, links(moment, area, Track.at(plans, millis), pictures)));
     var layout = PageJson.object();
     layout.put("width", area.width()).put("height", area.height());
     var list = layout.putArray("plans");

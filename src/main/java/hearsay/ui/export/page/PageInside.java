@@ -138,8 +138,8 @@ final class PageInside {
     var times = new TreeSet<>(moments.keySet());
     times.addAll(plans.tailMap(moments.firstKey()).keySet());
     for (long millis : times) {
-      var moment = Objects.requireNonNull(moments.floorEntry(millis)).getValue();
-      var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
+      var moment = Track.at(moments, millis);
+      var plan = Track.at(plans, millis);
       moment.panels.bytes.ifPresent(
           it -> tops.getFirst().set(millis, pictures.add(area.drawing(it, band.bytes()))));
       var list = moment.panels.server.filter(_ -> band.server().width() > 0);

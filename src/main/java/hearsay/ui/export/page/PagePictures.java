@@ -5,12 +5,15 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.flight.Motion;
+import hearsay.ui.graph.flight.Sprite;
+import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.model.gossip.ShownCurve;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.databind.node.ObjectNode;
 
 /// The pictures of a page's stage. Pictures share their equal SVG elements.
@@ -25,7 +28,8 @@ final class PagePictures {
   private final Pool<String> elements = new Pool<>();
   private final Pool<List<Integer>> pictures = new Pool<>();
   private final Pool<String> descriptions = new Pool<>();
-  private final PageSprites sprites = new PageSprites(this);
+  private final Pool<List<Long>> paths = new Pool<>();
+  private final Pool<List<Integer>> motions = new Pool<>();
 
   /// Returns the index of a drawing's picture.
   int add(Consumer<Surface> drawing) {
@@ -43,9 +47,28 @@ final class PagePictures {
     return PageJson.object().put("index", add(drawing)).put("width", width).put("height", height);
   }
 
-  /// Returns the index of what a motion shows between two of its times.
+  /// Returns the index of what a motion shows between two of its times. A motion is a list of
+  /// sprites, each of which is the index of a picture and of a path.
   int add(Motion motion, double from, double until) {
-    return sprites.add(motion, from, until);
+    return motions.indexOf(
+        motion.sprites().stream()
+            .filter(it -> it.keys().getLast().time() > from && it.keys().getFirst().time() < until)
+            .flatMap(it ->
+                Stream.of(
+                    add(surface -> it.figure().accept(surface, new Point(0, 0))),
+                    paths.indexOf(path(it.keys(), from, until))))
+            .toList());
+  }
+
+  /// Returns four numbers for each key that has an effect between two times: the time in
+  /// thousandths, x, y, and the opacity in percent.
+  private static List<Long> path(List<Sprite.Keyframe> keys, double from, double until) {
+    int first = (int) keys.stream().skip(1).filter(it -> it.time() <= from).count();
+    int last = (int) keys.stream().filter(it -> it.time() < until).count();
+    return keys.subList(first, Math.min(keys.size(), last + 1)).stream()
+        .flatMap(it -> Stream.of(1000 * it.time(), it.at().x(), it.at().y(), 100 * it.opacity()))
+        .map(Math::round)
+        .toList();
   }
 
   /// Returns the index of a description, which the pictures of all layouts share.
@@ -54,7 +77,7 @@ final class PagePictures {
   }
 
   void writeTo(ObjectNode page) {
-    sprites.writeTo(page);
+    page.putPOJO("paths", paths.values()).putPOJO("motions", motions.values());
     page.putPOJO("descriptions", descriptions.values());
     page.putPOJO("elements", elements.values()).putPOJO("pictures", pictures.values());
   }

@@ -104,7 +104,7 @@ final class PageWaits {
     var chips = new TreeMap<Long, List<ChipPicture>>();
     for (long millis : times) {
       var moment = moments.floorEntry(millis);
-      var plan = Objects.requireNonNull(plans.floorEntry(millis)).getValue();
+      var plan = Track.at(plans, millis);
       chips.put(
           millis,
           moment == null
@@ -120,7 +120,7 @@ final class PageWaits {
     var places = new HashMap<Wait, Track>();
     for (var shown : chips.entrySet()) {
       for (var chip : shown.getValue()) {
-        var moment = Objects.requireNonNull(moments.floorEntry(shown.getKey())).getValue();
+        var moment = Track.at(moments, shown.getKey());
         places
             .computeIfAbsent(
                 Objects.requireNonNull(moment.open.get(chip.frames().getFirst())), _ -> new Track())

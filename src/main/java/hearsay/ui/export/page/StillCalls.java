@@ -8,7 +8,6 @@ import hearsay.ui.graph.model.CardPlan;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -27,15 +26,14 @@ record StillCalls(
     var painter =
         new CallPainter(
             PagePictures.PALETTE,
-            Objects.requireNonNull(layouts.get(layout).floorEntry(millis)).getValue(),
-            Objects.requireNonNull(arrows.floorEntry(millis)).getValue(),
+            Track.at(layouts.get(layout), millis),
+            Track.at(arrows, millis),
             Set.of());
     return String.join("", SvgSurface.elements(surface -> painter.paint(surface, names)));
   }
 
   /// Returns the names of the kinds of arrows that are shown at a time.
   Stream<String> kinds(long millis) {
-    return Objects.requireNonNull(arrows.floorEntry(millis)).getValue().stream()
-        .map(it -> it.kind().name().toLowerCase(Locale.ROOT));
+    return Track.at(arrows, millis).stream().map(it -> it.kind().name().toLowerCase(Locale.ROOT));
   }
 }

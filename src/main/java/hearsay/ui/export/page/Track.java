@@ -2,6 +2,8 @@ package hearsay.ui.export.page;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
 import tools.jackson.databind.JsonNode;
@@ -33,6 +35,11 @@ final class Track {
   /// Returns the value of a written track at a time, or a missing node before its first one.
   static JsonNode at(JsonNode track, long millis) {
     return track.path(2 * count(track, millis) - 1);
+  }
+
+  /// Returns the value at a time from a map of changes, which must begin no later.
+  static <T> T at(NavigableMap<Long, T> changes, long millis) {
+    return Objects.requireNonNull(changes.floorEntry(millis)).getValue();
   }
 
   /// Returns whether a written track gets a new value between two times, which are included.

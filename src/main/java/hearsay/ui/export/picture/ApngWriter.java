@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class ApngWriter implements AnimationWriter {
   private static final int SIGNATURE_BYTES = 8;
   private static final int FRAME_CONTROL_BYTES = 26;
-private static final short CENTIS = 100;
+  private static final short CENTIS = 100;
 
   private final ByteArrayOutputStream frames = new ByteArrayOutputStream();
   private byte[] header = new byte[0];
@@ -36,9 +36,9 @@ private static final short CENTIS = 100;
             : ChangedArea.of(i -> before[i] != argb[i], width, height);
     previous = argb;
     var control = ByteBuffer.allocate(FRAME_CONTROL_BYTES).putInt(sequence++);
-control.putInt(part.width()).putInt(part.height()).putInt(part.x()).putInt(part.y());
-// The last two bytes stay 0: dispose_op NONE, blend_op SOURCE.
-chunk(frames, "fcTL", control.putShort((short) centis).putShort(CENTIS).array());
+    control.putInt(part.width()).putInt(part.height()).putInt(part.x()).putInt(part.y());
+    // The last two bytes stay 0: dispose_op NONE, blend_op SOURCE.
+    chunk(frames, "fcTL", control.putShort((short) centis).putShort(CENTIS).array());
     var image = new BufferedImage(part.width(), part.height(), BufferedImage.TYPE_INT_RGB);
     image.setRGB(0, 0, part.width(), part.height(), argb, part.y() * width + part.x(), width);
     addFrame(image);

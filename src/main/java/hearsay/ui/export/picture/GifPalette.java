@@ -1,12 +1,10 @@
 package hearsay.ui.export.picture;
 
-import java.util.function.IntToDoubleFunction;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -35,7 +33,8 @@ final class GifPalette {
             .collect(Collectors.groupingBy(it -> it, Collectors.counting()));
     var seen = counts.keySet().stream().mapToInt(Integer::intValue).sorted().toArray();
     // The root leaves the colours of thin lines a chance beside those of large areas.
-    var weights = Arrays.stream(seen).mapToDouble(it -> Math.sqrt(counts.getOrDefault(it, 0L))).toArray();
+    var weights =
+        Arrays.stream(seen).mapToDouble(it -> Math.sqrt(counts.getOrDefault(it, 0L))).toArray();
     var errors = Arrays.stream(weights).map(it -> it * distance(0, 0xFFFFFF)).toArray();
     var colours = Arrays.copyOf(reserved, MAX_COLOURS);
     for (int i = 0; i < colours.length; i++) {

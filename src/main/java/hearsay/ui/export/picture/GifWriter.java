@@ -43,7 +43,7 @@ final class GifWriter implements AnimationWriter {
     var indexes = new byte[argb.length];
     for (var i = 0; i < argb.length; i++) {
       // Most pixels have the colour of their neighbour.
-indexes[i] = i > 0 && argb[i] == argb[i - 1] ? indexes[i - 1] : palette.index(argb[i]);
+      indexes[i] = i > 0 && argb[i] == argb[i - 1] ? indexes[i - 1] : palette.index(argb[i]);
     }
     var before = previous;
     var isFirst = before == null;
@@ -90,8 +90,9 @@ indexes[i] = i > 0 && argb[i] == argb[i - 1] ? indexes[i - 1] : palette.index(ar
     return metadata;
   }
 
-private static IIOMetadataNode child(IIOMetadataNode root, String name) {
-return (IIOMetadataNode) root.getElementsByTagName(name).item(0);}
+  private static IIOMetadataNode child(IIOMetadataNode root, String name) {
+    return (IIOMetadataNode) root.getElementsByTagName(name).item(0);
+  }
 
   @Override
   public byte[] bytes() throws IOException {

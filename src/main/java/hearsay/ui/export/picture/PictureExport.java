@@ -108,6 +108,22 @@ public final class PictureExport {
           Subtitles.NONE);
     }
 
+    private Options clampedTo(long begin, long end) {
+      return new Options(
+          width,
+          height,
+          scale,
+          isDark,
+          Math.clamp(at, begin, end),
+          atMillis,
+          Math.clamp(from, begin, end - 1),
+          Math.clamp(to, begin + 1, end),
+          look,
+          title,
+          isStory,
+          subtitles);
+    }
+
     private static boolean isSide(double length) {
       return length == 0 || (length >= SMALLEST && length <= LARGEST);
     }
@@ -134,8 +150,10 @@ public final class PictureExport {
     if (journal.end() == journal.begin()) {
       throw new IOException(TEXTS.get("empty"));
     }
-    var kept = PictureRange.within(options, journal.begin(), journal.end());
-    var notes = new ArrayList<>(List.of(kept.note()));
+    long begin = journal.begin();
+    long end = journal.end();
+    var kept = options.clampedTo(begin, end);
+    var notes = new ArrayList<>(List.of(kept.equals(options) ? "" : TEXTS.get("kept", begin, end)));
     if (options.subtitles().hasWords() && (format == Format.PNG || format == Format.SVG)) {
       notes.add(TEXTS.get("wordless"));
     } else if (options.subtitles().hasBoard()) {
@@ -147,16 +165,15 @@ public final class PictureExport {
       var bytes =
           switch (format) {
             case SVG ->
-                FxThread.get(() -> SvgScene.document(scene(recording, view, kept.options(), notes)))
+                FxThread.get(() -> SvgScene.document(scene(recording, view, kept, notes)))
                     .getBytes(StandardCharsets.UTF_8);
             case PNG ->
                 PngWriter.bytes(
-                    FxThread.get(() ->
-                        image(scene(recording, view, kept.options(), notes), options.scale())));
-            case GIF, APNG -> AnimationExport.of(recording, format, view, kept.options(), progress);
+                    FxThread.get(
+                        () -> image(scene(recording, view, kept, notes), options.scale())));
+            case GIF, APNG -> AnimationExport.of(recording, format, view, kept, progress);
           };
-      if (view != View.DIAGRAM
-          && FxThread.get(() -> abbreviatesNames(recording, view, kept.options()))) {
+      if (view != View.DIAGRAM && FxThread.get(() -> abbreviatesNames(recording, view, kept))) {
         notes.add(TEXTS.get("names.shortened"));
       }
       AtomicFile.write(out, file -> file.write(bytes));
@@ -211,27 +228,5 @@ public final class PictureExport {
         yield diagram.at(options.at(), Subtitles.Subtitle.NARRATION);
       }
     };
-  }
-
-  /// Export options clamped to the journal, with a notice for the user if clamping changed them.
-  private record PictureRange(Options options, String note) {
-    static PictureRange within(Options wished, long begin, long end) {
-      var options =
-          new Options(
-              wished.width(),
-              wished.height(),
-              wished.scale(),
-              wished.isDark(),
-              Math.clamp(wished.at(), begin, end),
-              wished.atMillis(),
-              Math.clamp(wished.from(), begin, end - 1),
-              Math.clamp(wished.to(), begin + 1, end),
-              wished.look(),
-              wished.title(),
-              wished.isStory(),
-              wished.subtitles());
-      var note = options.equals(wished) ? "" : TEXTS.get("kept", begin, end);
-      return new PictureRange(options, note);
-    }
   }
 }
