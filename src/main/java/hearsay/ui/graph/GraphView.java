@@ -127,12 +127,13 @@ public final class GraphView extends Region {
     bandHost.setManaged(false);
     bandHost.setPickOnBounds(false);
     new GraphFocus(
-        this,
-        nodes.cards,
-        List.of(waiting.controls(), bandHost),
-        () -> plan.boxes(),
-        camera,
-        this::relayout);
+            this,
+            nodes.cards,
+            List.of(waiting.controls(), bandHost),
+            () -> plan.boxes(),
+            camera,
+            this::relayout)
+        .attach();
     viewportPane = new ViewportPane(camera);
     treeDisplay =
         new BroadcastTreeDisplay(

@@ -1,10 +1,9 @@
 package hearsay.ui.graph;
 
 import hearsay.ui.graph.card.NodeCard;
+import hearsay.ui.graph.style.Ancestors;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import javafx.event.EventHandler;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
@@ -67,10 +66,7 @@ final class PointerActivity {
   }
 
   private void moved(MouseEvent event) {
-    List<Node> path =
-        event.getTarget() instanceof Node target
-            ? Stream.iterate(target, Objects::nonNull, Node::getParent).toList()
-            : List.of();
+    var path = Ancestors.of(event.getTarget()).toList();
     isOnBackground = graph.equals(event.getTarget()) || path.stream().anyMatch(fixed::contains);
     isOnCard = path.stream().anyMatch(NodeCard.class::isInstance);
     movedNanos = nanos.getAsLong();

@@ -7,15 +7,14 @@ import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.model.CardPlan;
+import hearsay.ui.graph.style.Ancestors;
 import hearsay.ui.model.Renames;
 import hearsay.ui.model.Renames.Target;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.beans.value.ObservableBooleanValue;
-import javafx.event.Event;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -104,25 +103,16 @@ public final class RenameLayer extends Pane {
     return area;
   }
 
-  private static Stream<Node> upFrom(Event event) {
-    return event.getTarget() instanceof Node node
-        ? Stream.iterate(node, it -> it != null, Node::getParent)
-        : Stream.empty();
-  }
-
   private boolean isName(Node node) {
     return node.getStyleClass().contains("name-chip") || sides.equals(node.getParent());
   }
 
   private Optional<Target> target(MouseEvent event) {
-    var name = upFrom(event).filter(this::isName).findFirst();
+    var name = Ancestors.of(event.getTarget()).filter(this::isName).findFirst();
     return name.flatMap(it ->
             it.getUserData() instanceof Integer side
                 ? renames.ofSide(side)
-                : upFrom(event)
-                    .filter(NodeCard.class::isInstance)
-                    .map(card -> Target.ofNode(((NodeCard) card).name()))
-                    .findFirst())
+                : Ancestors.innermost(it, NodeCard.class).map(card -> Target.ofNode(card.name())))
         .filter(renames::canRename);
   }
 
@@ -140,7 +130,9 @@ public final class RenameLayer extends Pane {
   }
 
   private void pressed(MouseEvent event) {
-    if (field != null && MouseClicks.isPrimary(event) && upFrom(event).noneMatch(field::equals)) {
+    if (field != null
+        && MouseClicks.isPrimary(event)
+        && Ancestors.of(event.getTarget()).noneMatch(field::equals)) {
       field.leave();
     }
   }

@@ -5,6 +5,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CollapsedNodes;
+import hearsay.ui.graph.style.Ancestors;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.lesson.LessonAnswer;
 import hearsay.ui.model.selection.SelectionState;
@@ -122,10 +123,8 @@ public final class CardGestures {
       selectionState.selectedNodeProperty().set(card.name());
       if (button == null) {
         card.requestFocus(); // arrow keys continue from here, and no text field gets the digits
-        var tile = picked(event, ItemTile.class);
-        if (tile != null) {
-          tile.toggle();
-        }
+        Ancestors.innermost(event.getPickResult().getIntersectedNode(), ItemTile.class)
+            .ifPresent(ItemTile::toggle);
       }
       if (card.name().equals(CollapsedNodes.NAME)) {
         openMenu(event.getScreenX(), event.getScreenY());
@@ -134,19 +133,8 @@ public final class CardGestures {
   }
 
   private static @Nullable ButtonBase button(MouseEvent event) {
-    return picked(event, ButtonBase.class);
-  }
-
-  /// The innermost node of a type under the mouse.
-  private static <T> @Nullable T picked(MouseEvent event, Class<T> type) {
-    for (var node = event.getPickResult().getIntersectedNode();
-        node != null;
-        node = node.getParent()) {
-      if (type.isInstance(node)) {
-        return type.cast(node);
-      }
-    }
-    return null;
+    return Ancestors.innermost(event.getPickResult().getIntersectedNode(), ButtonBase.class)
+        .orElse(null);
   }
 
   private void hideMenu() {

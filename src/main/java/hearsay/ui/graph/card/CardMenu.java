@@ -32,46 +32,22 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 
 /// The context menu of a card. It lists the node's links so that keyboard users can cut them.
-public final class CardMenu {
+public record CardMenu(
+    ObservableValue<ClusterSnapshot> snapshots,
+    NodeCommands nodes,
+    LinkCommands links,
+    EngineChoice engine,
+    ClassNetwork network,
+    Timeline timeline,
+    SelectionState selectionState,
+    Renames renames,
+    LinkMenu linkMenu,
+    MessageMenu messageMenu) {
   private static final Texts TEXTS = Texts.of(CardMenu.class);
   private static final Texts REQUESTS = Texts.of(CardMenu.class, "requests");
 
   /// The maximum number of external nodes listed, so that the menu fits on screen.
   private static final int MAX_LISTED = 12;
-
-  private final ObservableValue<ClusterSnapshot> snapshots;
-  private final NodeCommands nodes;
-  private final LinkCommands links;
-  private final EngineChoice engine;
-  private final ClassNetwork network;
-  private final Timeline timeline;
-  private final SelectionState selectionState;
-  private final Renames renames;
-  private final LinkMenu linkMenu;
-  private final MessageMenu messageMenu;
-
-  public CardMenu(
-      ObservableValue<ClusterSnapshot> snapshots,
-      NodeCommands nodes,
-      LinkCommands links,
-      EngineChoice engine,
-      ClassNetwork network,
-      Timeline timeline,
-      SelectionState selectionState,
-      Renames renames,
-      LinkMenu linkMenu,
-      MessageMenu messageMenu) {
-    this.snapshots = snapshots;
-    this.nodes = nodes;
-    this.links = links;
-    this.engine = engine;
-    this.network = network;
-    this.timeline = timeline;
-    this.selectionState = selectionState;
-    this.renames = renames;
-    this.linkMenu = linkMenu;
-    this.messageMenu = messageMenu;
-  }
 
   ContextMenu of(String node) {
     var snapshot = snapshots.getValue();
@@ -81,65 +57,64 @@ public final class CardMenu {
     var lifecycle =
         snapshot.node(node).map(NodeSnapshot::lifecycle).orElse(NodeSnapshot.Lifecycle.CRASHED);
     var menu = new ContextMenu();
+    var items = menu.getItems();
     switch (lifecycle) {
       case RUNNING -> {
         if (snapshot.isManual() && snapshot.rule().sendsStates()) {
-          menu.getItems().add(messageMenu.send(node));
+          items.add(messageMenu.send(node));
         }
-        var crash = item(TEXTS.get("menu.crash", node), () -> nodes.crash(node));
-        menu.getItems().add(lockable(Control.CRASH, crash));
+        items.add(command(Control.CRASH, "menu.crash", node, () -> nodes.crash(node)));
         if (engine.can(Capability.GOSSIP)
             && !snapshot.rounds().isOn()
             && snapshot.rule().hasAntiEntropy()) {
-          menu.getItems()
-              .add(
-                  lockable(
-                      Control.EVERYTHING,
-                      item(TEXTS.get("menu.round"), () -> nodes.runRound(node))));
+          var round = item(TEXTS.get("menu.round"), () -> nodes.runRound(node));
+          items.add(lockable(Control.EVERYTHING, round));
         }
         if (snapshot.rule().type().hasClocks()) {
           var clock = ClockMenu.of(snapshot.node(node).orElseThrow(), nodes);
-          menu.getItems().add(lockable(NodeCommands.CLOCK_CONTROL, clock));
+          items.add(lockable(NodeCommands.CLOCK_CONTROL, clock));
         }
         if (nodes.canRead() && snapshot.rule().isStateBasedCounter()) {
           var read = item(REQUESTS.get("read.node", node), () -> nodes.read(node));
-          menu.getItems().add(lockable(Control.PLUS_MINUS, read));
+          items.add(lockable(Control.PLUS_MINUS, read));
         }
       }
       case CRASHED, FAILED -> {
-        var restart = item(TEXTS.get("menu.restart", node), () -> nodes.restart(node));
-        menu.getItems().add(lockable(Control.CRASH, restart));
+        items.add(command(Control.CRASH, "menu.restart", node, () -> nodes.restart(node)));
         if (nodes.canErase(node)) {
-          var erase = item(TEXTS.get("menu.erase", node), () -> nodes.erase(node));
-          menu.getItems().add(lockable(Control.CRASH, erase));
+          items.add(command(Control.CRASH, "menu.erase", node, () -> nodes.erase(node)));
         }
       }
       case TRACED -> {
-        menu.getItems().add(traceLast(snapshot, node));
+        items.add(traceLast(snapshot, node));
         return menu;
       }
       case FOREIGN -> {
-        menu.getItems().addAll(externalItems(snapshot, node));
+        items.addAll(externalItems(snapshot, node));
         return menu;
       }
     }
     var name = Renames.Target.ofNode(node);
     if (renames.canRename(name)) {
-      menu.getItems().add(item(Renames.menuText(), () -> renames.begin(name)));
+      items.add(item(Renames.menuText(), () -> renames.begin(name)));
     }
-    menu.getItems().add(new SeparatorMenuItem());
-    menu.getItems().addAll(cuts(snapshot, node));
-    menu.getItems()
-        .addAll(
-            links(snapshot, node),
-            item(
-                TEXTS.get("link.inspect", node),
-                () -> selectionState.inspect(new Selection.Node(node))),
-            traceLast(snapshot, node),
-            new SeparatorMenuItem(),
-            lockable(Control.NODES, remove(node, menu)));
-    MenuItems.rename(menu.getItems(), snapshot.names());
+    items.add(new SeparatorMenuItem());
+    items.addAll(cuts(snapshot, node));
+    items.addAll(
+        links(snapshot, node),
+        item(
+            TEXTS.get("link.inspect", node),
+            () -> selectionState.inspect(new Selection.Node(node))),
+        traceLast(snapshot, node),
+        new SeparatorMenuItem(),
+        lockable(Control.NODES, remove(node, menu)));
+    MenuItems.rename(items, snapshot.names());
     return menu;
+  }
+
+  /// Returns a lockable item whose text names a node.
+  private MenuItem command(Control control, String key, String node, Runnable action) {
+    return lockable(control, item(TEXTS.get(key, node), action));
   }
 
   /// Disables the item if the current lesson locks the control.
@@ -153,9 +128,7 @@ public final class CardMenu {
     var title = NodeNames.printable(snapshot.displayName(node));
     var items = new ArrayList<MenuItem>();
     heal(snapshot, node).ifPresent(items::add);
-    items.add(
-        lockable(
-            Control.PARTITION, item(TEXTS.get("menu.isolate", title), () -> links.isolate(node))));
+    items.add(command(Control.PARTITION, "menu.isolate", title, () -> links.isolate(node)));
     items.add(links(snapshot, node));
     if (network.classroomProperty().get().isPresent()) {
       items.add(item(TEXTS.get("menu.expel", title), () -> network.remove(snapshot, node)));
@@ -170,21 +143,16 @@ public final class CardMenu {
     var items = new ArrayList<MenuItem>();
     heal(snapshot, node).ifPresent(items::add);
     if (canSend || canReceive) {
-      items.add(
-          lockable(
-              Control.PARTITION, item(TEXTS.get("menu.isolate", node), () -> links.isolate(node))));
+      items.add(command(Control.PARTITION, "menu.isolate", node, () -> links.isolate(node)));
     }
     if (!engine.can(Capability.FAULTS)) {
       return items;
     }
     if (canSend) {
-      items.add(
-          lockable(Control.PARTITION, item(TEXTS.get("menu.mute", node), () -> links.mute(node))));
+      items.add(command(Control.PARTITION, "menu.mute", node, () -> links.mute(node)));
     }
     if (canReceive) {
-      items.add(
-          lockable(
-              Control.PARTITION, item(TEXTS.get("menu.deafen", node), () -> links.deafen(node))));
+      items.add(command(Control.PARTITION, "menu.deafen", node, () -> links.deafen(node)));
     }
     return items;
   }
@@ -194,14 +162,10 @@ public final class CardMenu {
         snapshot.cutLinks().stream()
             .filter(link -> link.from().equals(node) || link.to().equals(node))
             .toList();
+    var title = NodeNames.printable(snapshot.displayName(node));
     return cut.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            lockable(
-                Control.HEAL,
-                item(
-                    TEXTS.get("menu.heal", NodeNames.printable(snapshot.displayName(node))),
-                    () -> links.heal(cut))));
+        : Optional.of(command(Control.HEAL, "menu.heal", title, () -> links.heal(cut)));
   }
 
   private ContextMenu collapsedMenu(ClusterSnapshot snapshot) {
@@ -239,22 +203,17 @@ public final class CardMenu {
       return item(text, () -> nodes.remove(node));
     }
     var confirm = new ConfirmMenu(text, () -> nodes.remove(node));
-    whileShown(
-        menu,
+    Runnable update =
         () -> {
           var held = nodes.heldOnlyBy(node);
           confirm.update(
               held.isEmpty() ? TEXTS.get("menu.heard", node) : held,
               held.isEmpty() ? text : TEXTS.get("menu.remove.anyway"));
           MenuItems.rename(confirm.getItems(), snapshots.getValue().names());
-        });
-    return confirm;
-  }
-
-  /// Runs `update` now and on every new cluster snapshot while the menu is open.
-  private void whileShown(ContextMenu menu, Runnable update) {
+        };
     update.run();
     snapshots.when(menu.showingProperty()).subscribe((_, _) -> update.run());
+    return confirm;
   }
 
   /// A submenu that warns of data loss and asks for confirmation. It is not removed when the risk

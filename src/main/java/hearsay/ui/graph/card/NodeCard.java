@@ -254,16 +254,12 @@ public final class NodeCard extends Region {
       return new EmptiedFace(nodes, name, model.title(), size);
     }
     var title = model.title();
-    var isCart = model.content().cart() != null;
+    if (model.content().cart() != null && size.size() != CardSize.TINY) {
+      return new CartFace(operations, name, title, size.isOpened());
+    }
     return switch (size.size()) {
-      case FULL ->
-          isCart
-              ? new CartFace(operations, name, title, size.isOpened())
-              : new FullFace(operations, nodes, name, title);
-      case SMALL ->
-          isCart
-              ? new CartFace(operations, name, title, size.isOpened())
-              : new SmallFace(operations, name, title);
+      case FULL -> new FullFace(operations, nodes, name, title);
+      case SMALL -> new SmallFace(operations, name, title);
       case TINY -> new TinyFace(operations, name, open);
     };
   }

@@ -5,6 +5,7 @@ import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.CartNames;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.graph.style.Ancestors;
 import hearsay.ui.model.command.OperationCommands;
 import java.util.function.Supplier;
 import javafx.event.ActionEvent;
@@ -87,14 +88,10 @@ final class OperationButton extends Button {
   @Override
   public @Nullable Object queryAccessibleAttribute(
       AccessibleAttribute attribute, Object... parameters) {
-    if (attribute == AccessibleAttribute.HELP) {
-      for (var each = getParent(); each != null; each = each.getParent()) {
-        if (each instanceof NodeCard card) {
-          return card.getAccessibleText() + ", " + card.queryAccessibleAttribute(attribute);
-        }
-      }
-    }
-    return super.queryAccessibleAttribute(attribute, parameters);
+    var card = Ancestors.innermost(this, NodeCard.class).orElse(null);
+    return attribute == AccessibleAttribute.HELP && card != null
+        ? card.getAccessibleText() + ", " + card.queryAccessibleAttribute(attribute)
+        : super.queryAccessibleAttribute(attribute, parameters);
   }
 
   private void updatePreview() {

@@ -3,9 +3,7 @@ package hearsay.ui.graph.card;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
-import hearsay.ui.graph.flight.BadgePainter;
 import hearsay.ui.graph.geometry.Box;
-import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
@@ -35,9 +33,6 @@ record PaintedCard(
 
   /// The width of the frame that marks a queued or an unconfirmed update, in pixels.
   private static final double FRAME = 3;
-
-  /// The distance from the centre of the digits to their baseline, in em.
-  private static final double BASE_LINE = 0.36;
 
   /// Whether a painted card can show all of the card's content. The badge for a queued update is
   /// ignored in this check.
@@ -69,10 +64,8 @@ record PaintedCard(
     if (isArmed) {
       fill(surface, -FRAME, palette.accent());
     }
-    var corners = box.grown(FRAME / 2).corners();
-    for (int i = 0; hasUnconfirmed && i < corners.size(); i++) {
-      new Segment(corners.get(i), corners.get((i + 1) % corners.size()))
-          .dashes(surface, FRAME, 2 * FRAME, FRAME, palette.cut());
+    if (hasUnconfirmed) {
+      box.grown(FRAME / 2).dashes(surface, FRAME, 2 * FRAME, FRAME, palette.cut());
     }
     var face =
         switch (role) {
@@ -85,26 +78,20 @@ record PaintedCard(
     fill(surface, LINE, shade != null ? shade.fill(palette) : isBehind ? palette.behind() : face);
     for (var slice : slices) {
       var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());
-      BadgePainter.box(surface, shape.bounds(slice).moved(box.x(), box.y()), LINE, 0, colour);
+      shape.bounds(slice).moved(box.x(), box.y()).draw(surface, LINE, 0, colour);
     }
     if (shape.valueSize() > 0) {
       var isStrong = shade == null ? role != GossipRole.NONE && !isBehind : shade.isStrong();
       var onFace = isStrong ? palette.onNode() : palette.ink();
       var at = shape.valueCenter();
-      surface.text(
-          value,
-          box.x() + at.x(),
-          box.y() + at.y() + BASE_LINE * shape.valueSize(),
-          Surface.Anchor.MIDDLE,
-          shape.valueSize(),
-          true,
-          hasUnconfirmed ? palette.cutText() : onFace);
+      int ink = hasUnconfirmed ? palette.cutText() : onFace;
+      surface.centred(value, box.x() + at.x(), box.y() + at.y(), shape.valueSize(), true, ink);
     }
   }
 
   /// A node that has stopped spreading has square corners.
   private void fill(Surface surface, double inset, int argb) {
     double corner = role == GossipRole.STOPPED ? LINE : shape.corner();
-    BadgePainter.box(surface, box.grown(-inset), Math.max(0, corner - inset), 0, argb);
+    box.grown(-inset).draw(surface, Math.max(0, corner - inset), 0, argb);
   }
 }

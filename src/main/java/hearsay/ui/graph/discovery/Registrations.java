@@ -79,9 +79,7 @@ public record Registrations(List<Call> calls, Box server, double em) {
         LossSign.paint(surface, palette, neck, 0.6 * em, 0);
       } else {
         shaft.draw(surface, 0.18 * em, palette.good());
-        double dx = line.end().x() - neck.x();
-        double dy = line.end().y() - neck.y();
-        surface.arrowhead(neck.x(), neck.y(), dx, dy, 0.5 * em, palette.good());
+        new Segment(neck, line.end()).arrowhead(surface, 0.5 * em, palette.good());
       }
     }
     calls.stream().findFirst().ifPresent(call -> label(surface, palette, call));
@@ -95,6 +93,6 @@ public record Registrations(List<Call> calls, Box server, double em) {
     int colour = call.phase() == Phase.REFUSED ? palette.cutText() : palette.good();
     double y = Math.max(at.y(), server.bottom() + 0.9 * em);
     surface.box(x, y, half, 0.75 * em, 0.3 * em, 0, colour);
-    surface.text(call.label(), x, y + 0.36 * em, Surface.Anchor.MIDDLE, em, true, palette.onNode());
+    surface.centred(call.label(), x, y, em, true, palette.onNode());
   }
 }

@@ -100,8 +100,8 @@ record ServerPanel(ServerModel server, List<Entry> entries, ShortNames names) im
     void paint(ServerPanel panel, Box box) {
       var server = panel.server();
       boolean isUp = server.isAnswering();
-      box(box, 0.45 * em, 0, isUp ? palette.surface() : palette.background());
-      box(box, 0.45 * em, 1, isUp ? palette.line() : palette.cut());
+      box.draw(surface, 0.45 * em, 0, isUp ? palette.surface() : palette.background());
+      box.draw(surface, 0.45 * em, 1, isUp ? palette.line() : palette.cut());
       var inner = box.grown(-(isLow ? LOW_PADDING : PADDING) * em);
       var body = new Box(inner.x(), inner.y() + 1.5 * em, inner.width(), inner.height() - 1.5 * em);
       heading(
@@ -149,7 +149,8 @@ record ServerPanel(ServerModel server, List<Entry> entries, ShortNames names) im
       double named = FittedLine.of(entry.name(), names, em, column.width() - em, smallest).width();
       var chip =
           new Box(column.x(), column.y(), isLow ? named + 0.5 * em : column.width(), 1.2 * em);
-      box(chip, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
+      chip.draw(
+          surface, 0.25 * em, 0, entry.isExpired() ? palette.link() : palette.node(entry.colour()));
       boolean isWide = !isLow && column.width() >= WIDE_COLUMN * em;
       var name = isWide ? (entry.name() + " " + entry.port()).strip() : entry.name();
       middle(name, chip, 0.95, palette.onNode());
@@ -169,10 +170,10 @@ record ServerPanel(ServerModel server, List<Entry> entries, ShortNames names) im
       if (entry.ageSeconds() != Entry.UNKNOWN) {
         var bar = below(age, 0.25);
         double left = 1 - (double) entry.ageSeconds() / entry.lifetimeSeconds();
-        box(bar, 0.1 * em, 0, palette.line());
+        bar.draw(surface, 0.1 * em, 0, palette.line());
         if (left > 0) {
           var rest = new Box(bar.x(), bar.y(), left * bar.width(), bar.height());
-          box(rest, 0.1 * em, 0, entry.isLate() ? palette.cut() : palette.good());
+          rest.draw(surface, 0.1 * em, 0, entry.isLate() ? palette.cut() : palette.good());
         }
       }
     }
@@ -185,11 +186,6 @@ record ServerPanel(ServerModel server, List<Entry> entries, ShortNames names) im
       var line = FittedLine.of(text, names, ems * em, box.width(), smallest);
       var at = box.center();
       line.draw(surface, at.x(), at.y() + 0.36 * line.size(), Anchor.MIDDLE, true, argb);
-    }
-
-    private void box(Box box, double radius, double thickness, int argb) {
-      var at = box.center();
-      surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
     }
   }
 }

@@ -12,7 +12,7 @@ import java.util.List;
 
 /// Draws a message's [MessageContent] as tiles that look like the entries on a card, and the labels
 /// that go with them. Text is not measured, so that layout needs no JavaFX. Constants are in ems.
-public final class BadgePainter {
+public record BadgePainter(Palette palette, double em) {
   private static final double TILE_WIDTH = 1.9;
   private static final double TILE_HEIGHT = 2.3;
   private static final double WORD_HEIGHT = 1.7;
@@ -32,14 +32,6 @@ public final class BadgePainter {
 
   private static final double LINE_HEIGHT = 1.05;
   private static final int MAX_COLUMNS = 3;
-
-  private final Palette palette;
-  private final double em;
-
-  public BadgePainter(Palette palette, double fontSize) {
-    this.palette = palette;
-    em = fontSize;
-  }
 
   /// How far the arrowhead extends beyond a message, in pixels.
   double arrowLength() {
@@ -137,29 +129,17 @@ public final class BadgePainter {
     int ink = frame(surface, box, argb(cell, palette), isFilled);
     var at = box.center();
     if (cell.label().isEmpty()) {
-      text(surface, cell.figure(), at, figureFont(cell), true, ink);
+      surface.centred(cell.figure(), at.x(), at.y(), figureFont(cell), true, ink);
     } else {
-      text(
-          surface,
-          cell.label(),
-          new Point(at.x(), at.y() - 0.62 * em),
-          font(LABEL_SIZE),
-          false,
-          ink);
-      text(
-          surface,
-          cell.figure(),
-          new Point(at.x(), at.y() + 0.4 * em),
-          figureFont(cell),
-          true,
-          ink);
+      surface.centred(cell.label(), at.x(), at.y() - 0.62 * em, font(LABEL_SIZE), false, ink);
+      surface.centred(cell.figure(), at.x(), at.y() + 0.4 * em, figureFont(cell), true, ink);
     }
   }
 
   /// Draws a tile without its text, and returns the colour of that text.
   private int frame(Surface surface, Box box, int argb, boolean isFilled) {
-    box(surface, box.grown(1.5), CORNER * em + 1.5, 0, palette.surface());
-    box(surface, box, CORNER * em, isFilled ? 0 : 2, argb);
+    box.grown(1.5).draw(surface, CORNER * em + 1.5, 0, palette.surface());
+    box.draw(surface, CORNER * em, isFilled ? 0 : 2, argb);
     return isFilled ? palette.onNode() : argb;
   }
 
@@ -170,8 +150,8 @@ public final class BadgePainter {
     double y = box.y() + (PADDING + LINE_HEIGHT) * em / 2;
     for (var line : content.cells()) {
       if (line.label().isEmpty() || line.figure().isEmpty()) {
-        var at = new Point(box.center().x(), y);
-        text(surface, line.figure() + line.label(), at, size, line.label().isEmpty(), ink);
+        var words = line.figure() + line.label();
+        surface.centred(words, box.center().x(), y, size, line.label().isEmpty(), ink);
       } else {
         double base = y + 0.36 * size;
         double right = box.right() - PADDING * em;
@@ -202,14 +182,14 @@ public final class BadgePainter {
   void paintTitle(Surface surface, String title, Box bounds) {
     var box = bounds.snapped();
     int ink = frame(surface, box, palette.ink(), false);
-    text(surface, title, box.center(), font(TITLE_SIZE), true, ink);
+    surface.centred(title, box.center().x(), box.center().y(), font(TITLE_SIZE), true, ink);
   }
 
   /// Draws a word about something that is lost.
   void paintLoss(Surface surface, String word, Point at) {
     var box = titleBounds(word, at).snapped();
     int ink = frame(surface, box, palette.cutText(), true);
-    text(surface, word, box.center(), font(TITLE_SIZE), true, ink);
+    surface.centred(word, box.center().x(), box.center().y(), font(TITLE_SIZE), true, ink);
   }
 
   /// The room between the two numbers of a comparison, in pixels.
@@ -221,10 +201,10 @@ public final class BadgePainter {
   void paintPlate(Surface surface, String sign, boolean isTie, Box pair) {
     var box = pair.grown(0.2 * em).snapped();
     int ink = isTie ? palette.cutText() : palette.ink();
-    box(surface, box, 1.6 * CORNER * em, 0, palette.surface());
-    box(surface, box, 1.6 * CORNER * em, 2, ink);
+    box.draw(surface, 1.6 * CORNER * em, 0, palette.surface());
+    box.draw(surface, 1.6 * CORNER * em, 2, ink);
     var at = box.center();
-    text(surface, sign, new Point(at.x(), at.y() - 0.1 * em), font(SIGN_SIZE), true, ink);
+    surface.centred(sign, at.x(), at.y() - 0.1 * em, font(SIGN_SIZE), true, ink);
   }
 
   /// Draws the arrowhead of a message that travels along `link`.
@@ -237,16 +217,6 @@ public final class BadgePainter {
     var far = frame.width() + frame.height();
     var at = frame.grown(2).exitToward(new Point(center.x() + far * dx, center.y() + far * dy));
     surface.arrowhead(at.x(), at.y(), length * dx, length * dy, 0.55 * length, palette.ink());
-  }
-
-  private static void text(
-      Surface surface, String text, Point at, double size, boolean isBold, int argb) {
-    surface.text(text, at.x(), at.y() + 0.36 * size, Surface.Anchor.MIDDLE, size, isBold, argb);
-  }
-
-  public static void box(Surface surface, Box box, double radius, double thickness, int argb) {
-    var at = box.center();
-    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
   }
 
   static int argb(Cell cell, Palette palette) {

@@ -11,26 +11,14 @@ import hearsay.ui.graph.style.LossSign;
 import java.util.List;
 
 /// The painter of the [MessageEffect] animations that show each message's outcome.
-final class EffectPainter {
+///
+/// @param radius that of a dot
+record EffectPainter(Palette palette, double radius, CardMetrics metrics, boolean isMotionReduced) {
   /// How far a rejected message bounces, in dot radii.
   private static final double BOUNCE = 5;
 
   /// A halo fades in steps, because JavaFX redraws the card above it at each change.
   private static final int HALO_STEPS = 6;
-
-  private final Palette palette;
-  private final double radius;
-  private final double corner;
-  private final double halo;
-  private final boolean isMotionReduced;
-
-  EffectPainter(Palette palette, double dotRadius, CardMetrics metrics, boolean isMotionReduced) {
-    this.palette = palette;
-    this.radius = dotRadius;
-    this.corner = metrics.corner();
-    this.halo = 0.32 * metrics.em();
-    this.isMotionReduced = isMotionReduced;
-  }
 
   void paint(Surface surface, List<MessageEffect> effects, CardPlan plan, long realNanos) {
     for (var effect : effects) {
@@ -51,13 +39,10 @@ final class EffectPainter {
   }
 
   private void light(Surface surface, Box card, int argb, double age) {
+    var halo = 0.32 * metrics.em();
     var opacity = isMotionReduced ? 1 : Math.ceil(HALO_STEPS * (1 - age)) / HALO_STEPS;
-    BadgePainter.box(
-        surface,
-        card.grown(halo / 2 - 1),
-        corner + halo / 2,
-        halo,
-        Argb.faded(argb, 0.6 * opacity));
+    var corner = metrics.corner() + halo / 2;
+    card.grown(halo / 2 - 1).draw(surface, corner, halo, Argb.faded(argb, 0.6 * opacity));
   }
 
   private void bounce(Surface surface, Route route, double age) {

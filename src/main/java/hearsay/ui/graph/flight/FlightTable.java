@@ -386,12 +386,4 @@ public final class FlightTable {
     double durationNanos = Math.max(1, dots.get(dot).dueNanos() - sentNanos);
     return Math.clamp(((double) clusterNanos - sentNanos) / durationNanos, 0, 1);
   }
-
-  double x(int dot, double fraction) {
-    return route(dot).at(fraction).x();
-  }
-
-  double y(int dot, double fraction) {
-    return route(dot).at(fraction).y();
-  }
 }

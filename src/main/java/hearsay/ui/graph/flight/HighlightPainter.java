@@ -10,18 +10,8 @@ import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.LinkHighlight;
 
 /// The painter of highlights: arrows along links and a ring around the selected message.
-final class HighlightPainter {
+record HighlightPainter(Palette palette, CardPlan plan) {
   private static final double RING = 5;
-
-  private final Palette palette;
-  private final CardPlan plan;
-  private final double thickness;
-
-  HighlightPainter(Palette palette, CardPlan plan) {
-    this.palette = palette;
-    this.plan = plan;
-    this.thickness = Math.max(2.5, 0.32 * GraphPainter.linkEm(plan.metrics()));
-  }
 
   void paintLinks(Surface surface, Highlights highlights) {
     for (var lit : highlights.links()) {
@@ -38,6 +28,7 @@ final class HighlightPainter {
     if (length < 1) {
       return;
     }
+    var thickness = Math.max(2.5, 0.32 * GraphPainter.linkEm(plan.metrics()));
     if (isFaulty) {
       route.draw(surface, 2.5 * thickness, Argb.faded(color, 0.22));
     } else {
@@ -49,6 +40,6 @@ final class HighlightPainter {
   }
 
   void paintRing(Surface surface, Box message, double corner) {
-    BadgePainter.box(surface, message.grown(RING), corner + RING, 3, palette.accent());
+    message.grown(RING).draw(surface, corner + RING, 3, palette.accent());
   }
 }

@@ -160,17 +160,10 @@ public final class LandingMarks {
     var isAbove = placed.isAbove;
     double y = isAbove ? box.bottom() - 1 : box.y() + 1;
     surface.arrowhead(x, y, 0, (isAbove ? 0.35 : -0.35) * placed.font, corner, argb);
-    BadgePainter.box(surface, box, corner, 0, stage.palette().surface());
-    BadgePainter.box(surface, box, corner, 2, argb);
-    var at = box.center();
-    surface.text(
-        placed.remark.text,
-        at.x(),
-        at.y() + 0.36 * placed.font,
-        Surface.Anchor.MIDDLE,
-        placed.font,
-        true,
-        argb);
+    box.draw(surface, corner, 0, stage.palette().surface());
+    box.draw(surface, corner, 2, argb);
+    surface.centred(
+        placed.remark.text, box.center().x(), box.center().y(), placed.font, true, argb);
   }
 
   /// The cross stands on a corner, so that the message can still be read.

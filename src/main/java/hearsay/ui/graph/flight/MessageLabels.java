@@ -54,8 +54,8 @@ public final class MessageLabels extends Pane {
   private void counts(FlightTable flights, double dotRadius, long clusterNanos) {
     for (var dot = 0; dot < flights.size() && used < MAX_LABELS; dot++) {
       if (flights.count(dot) > 1 && flights.lands(dot)) {
-        var fraction = flights.fraction(dot, clusterNanos);
-        var at = new Point(flights.x(dot, fraction), flights.y(dot, fraction) - dotRadius - 9);
+        var center = flights.pointAt(dot, clusterNanos);
+        var at = new Point(center.x(), center.y() - dotRadius - 9);
         put("×" + flights.count(dot), "count-words", at, 1);
       }
     }

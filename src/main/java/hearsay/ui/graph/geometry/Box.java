@@ -2,6 +2,7 @@ package hearsay.ui.graph.geometry;
 
 import static hearsay.base.contract.Contract.require;
 
+import hearsay.ui.draw.Surface;
 import java.util.Collection;
 import java.util.List;
 
@@ -108,5 +109,19 @@ public record Box(double x, double y, double width, double height) {
       fraction = (dx * cornerX + dy * cornerY + root) / square;
     }
     return center.toward(target, fraction);
+  }
+
+  /// Draws the box with rounded corners: filled if `thickness` is 0, otherwise outlined.
+  public void draw(Surface surface, double radius, double thickness, int argb) {
+    surface.box(x + width / 2, y + height / 2, width / 2, height / 2, radius, thickness, argb);
+  }
+
+  /// Draws each edge as a dashed line.
+  public void dashes(Surface surface, double thickness, double dash, double gap, int argb) {
+    var corners = corners();
+    for (int i = 0; i < corners.size(); i++) {
+      new Segment(corners.get(i), corners.get((i + 1) % corners.size()))
+          .dashes(surface, thickness, dash, gap, argb);
+    }
   }
 }

@@ -54,6 +54,12 @@ public record Segment(Point start, Point end) {
     }
   }
 
+  /// Fills a triangle whose base is centred on the start, and whose tip is the end.
+  public void arrowhead(Surface surface, double halfWidth, int argb) {
+    surface.arrowhead(
+        start.x(), start.y(), end.x() - start.x(), end.y() - start.y(), halfWidth, argb);
+  }
+
   public void dashes(Surface surface, double thickness, double dash, double gap, int argb) {
     surface.dashes(start.x(), start.y(), end.x(), end.y(), thickness, dash, gap, argb);
   }

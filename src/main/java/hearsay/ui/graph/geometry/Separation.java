@@ -72,8 +72,6 @@ public final class Separation {
   }
 
   private static Box shifted(Box box, boolean isHorizontal, double by) {
-    return isHorizontal
-        ? new Box(box.x() + by, box.y(), box.width(), box.height())
-        : new Box(box.x(), box.y() + by, box.width(), box.height());
+    return isHorizontal ? box.moved(by, 0) : box.moved(0, by);
   }
 }

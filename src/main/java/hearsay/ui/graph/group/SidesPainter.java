@@ -240,8 +240,7 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
       surface.disc(at.x(), at.y(), radius, palette.ink());
       var letter = Group.letter(side);
       var size = TextWidth.fittingSize(letter, 1.3 * radius, 1.7 * radius);
-      surface.text(
-          letter, at.x(), at.y() + 0.36 * size, Anchor.MIDDLE, size, true, palette.background());
+      surface.centred(letter, at.x(), at.y(), size, true, palette.background());
     }
   }
 
@@ -262,8 +261,6 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   }
 
   private static void fill(Surface surface, Box box, double radius, int argb) {
-    var at = box.center();
-    var corner = Math.min(radius, Math.min(box.width(), box.height()) / 2);
-    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, corner, 0, argb);
+    box.draw(surface, Math.min(radius, Math.min(box.width(), box.height()) / 2), 0, argb);
   }
 }

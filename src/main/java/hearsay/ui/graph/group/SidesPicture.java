@@ -140,11 +140,7 @@ public record SidesPicture(
   /// The areas that labels of messages must not cover.
   public List<Box> taken() {
     var taken = new ArrayList<Box>();
-    for (var labelled : islands) {
-      var frame = labelled.island().frame();
-      taken.add(
-          new Box(frame.x(), frame.y(), frame.width(), labelled.island().body().y() - frame.y()));
-    }
+    islands.forEach(it -> taken.add(it.island().heading()));
     healMark().ifPresent(taken::add);
     return taken;
   }

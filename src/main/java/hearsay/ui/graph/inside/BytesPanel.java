@@ -50,8 +50,8 @@ public record BytesPanel(String title, @Nullable MessageBytes bytes, ShortNames 
       return;
     }
     var at = box.center();
-    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, em / 2, 0, palette.surface());
-    surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, em / 2, 1, palette.line());
+    box.draw(surface, em / 2, 0, palette.surface());
+    box.draw(surface, em / 2, 1, palette.line());
     var left = box.x() + 0.7 * em;
     var width = box.width() - 1.4 * em;
     if (bytes == null) {

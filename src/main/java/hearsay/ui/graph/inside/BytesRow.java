@@ -149,19 +149,14 @@ record BytesRow(List<Block> blocks, double least) {
     var colour = field == null ? palette.muted() : FieldColour.of(field).argb().applyAsInt(palette);
     var centre = box.center();
     var fill = field == null ? palette.diagramPartition() : colour;
-    surface.box(centre.x(), centre.y(), box.width() / 2, box.height() / 2, 0.22 * em, 0, fill);
+    box.draw(surface, 0.22 * em, 0, fill);
     var x = centre.x() - (block.cellsWidth(least) / 2 - PADDING) * em;
     for (var cell : block.cells()) {
       var size = cell.isByte() ? em : Math.rint(Math.max(least, COUNT) * em);
       var ink = Argb.faded(palette.onNode(), !cell.isDim() ? 1 : cell.isByte() ? 0.55 : 0.8);
-      surface.text(
-          cell.text(),
-          x + cell.width(least) * em / 2,
-          centre.y() + 0.36 * size,
-          Surface.Anchor.MIDDLE,
-          size,
-          !cell.isDim(),
-          field == null ? colour : ink);
+      var middle = x + cell.width(least) * em / 2;
+      surface.centred(
+          cell.text(), middle, centre.y(), size, !cell.isDim(), field == null ? colour : ink);
       x += cell.width(least) * em;
     }
     if (field != null) {

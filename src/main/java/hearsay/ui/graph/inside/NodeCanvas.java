@@ -47,17 +47,10 @@ record NodeCanvas(Surface surface, double left, double top, double em, double sm
   }
 
   private void rectangle(Box shape, double radius, double stroke, int colour) {
-    var at =
-        new Box(
-                left + shape.x() * em,
-                top + shape.y() * em,
-                shape.width() * em,
-                shape.height() * em)
-            .snapped()
-            .grown(-stroke / 2);
-    var centre = at.center();
-    surface.box(
-        centre.x(), centre.y(), at.width() / 2, at.height() / 2, radius * em, stroke, colour);
+    new Box(left + shape.x() * em, top + shape.y() * em, shape.width() * em, shape.height() * em)
+        .snapped()
+        .grown(-stroke / 2)
+        .draw(surface, radius * em, stroke, colour);
   }
 
   /// Fills the last `part` of a disc, clockwise.

@@ -86,13 +86,8 @@ final class CardAnimation {
         end.islands().isEmpty()
             ? between(List.of(), start.islands(), 1 - fraction)
             : between(start.islands(), end.islands(), fraction);
-    return new CardPlan(
-        end.metrics(),
-        boxes,
-        end.collapsed(),
-        end.collapsedMetrics(),
-        islands,
-        start.bends().toward(end.bends(), fraction));
+    return new CardPlan(end.metrics(), boxes, end.collapsed(), end.collapsedMetrics(), islands)
+        .with(start.bends().toward(end.bends(), fraction));
   }
 
   /// A new island starts invisible, and without a gap to its neighbours.

@@ -25,7 +25,10 @@ import java.util.stream.Stream;
 
 /// The layout that picks card positions and the largest of the [CardSizes] that fits without
 /// overlap. A few cards also leave room for messages on their links, and up to twelve for a cut.
-public final class CardLayout {
+///
+/// @param topology its name in lower case
+public record CardLayout(
+    Box area, List<Part> parts, String topology, TextSize text, CardForm form) {
   private static final double MARGIN = 14;
 
   /// The minimum gap, in pixels, between a link and a card it passes.
@@ -59,23 +62,6 @@ public final class CardLayout {
 
   private static final double MIN_COVERAGE_FOR_CUTS = 0.2;
 
-  private final Box area;
-  private final List<Part> parts;
-  private final String topology;
-  private final TextSize text;
-  private final CardForm form;
-  private final int count;
-
-  /// Creates a layout of `parts` within `area`. The topology's name must be in lower case.
-  CardLayout(Box area, List<Part> parts, String topology, TextSize text, CardForm form) {
-    this.area = area;
-    this.parts = List.copyOf(parts);
-    this.topology = topology;
-    this.text = text;
-    this.form = form;
-    count = parts.stream().mapToInt(part -> part.names().size()).sum();
-  }
-
   /// Lays out the nodes in an area of `width` × `height` pixels.
   ///
   /// @param positions the positions of dragged nodes, as fractions (x, y) of the area
@@ -94,13 +80,17 @@ public final class CardLayout {
     return new CardLayout(area, List.of(whole), shape, text, form).plan(_ -> true, positions);
   }
 
+  private int count() {
+    return parts.stream().mapToInt(part -> part.names().size()).sum();
+  }
+
   /// Lays out all parts with cards of one size. A dragged card stays within its part.
   CardPlan plan(Predicate<CardMetrics> isAllowed, Map<String, double[]> positions) {
     var sizes =
-        CardSizes.of(count, area.width() * area.height(), text.cards(), form)
+        CardSizes.of(count(), area.width() * area.height(), text.cards(), form)
             .filter(isAllowed)
             .toList();
-    var first = count <= CardSizes.FEW ? sizesHidingLinks(sizes) : sizesHidingCuts(sizes);
+    var first = count() <= CardSizes.FEW ? sizesHidingLinks(sizes) : sizesHidingCuts(sizes);
     var plan = sizes.stream().skip(first).flatMap(metrics -> place(metrics).stream()).findFirst();
     if (plan.isPresent() && plan.get().boxes().keySet().stream().anyMatch(positions::containsKey)) {
       // Where a dragged card leaves too little room, all cards shrink instead of changing places.
@@ -119,7 +109,7 @@ public final class CardLayout {
   /// if possible, each link has room for a message.
   private int sizesHidingLinks(List<CardMetrics> sizes) {
     var isMesh = topology.equals("mesh") || topology.equals("random");
-    var leastEm = CardSizes.leastFull(text.cards(), count, form);
+    var leastEm = CardSizes.leastFull(text.cards(), count(), form);
     var best = 0;
     var bestScore = 0.0;
     for (var i = 0;
@@ -147,10 +137,10 @@ public final class CardLayout {
   /// The number of candidate card sizes to skip so that each link has room for a cut, or as much
   /// room as legible cards allow.
   private int sizesHidingCuts(List<CardMetrics> sizes) {
-    if (count > CardSizes.MAX_PRESENTED) {
+    if (count() > CardSizes.MAX_PRESENTED) {
       return 0;
     }
-    var leastArea = MIN_COVERAGE_FOR_CUTS * area.width() * area.height() / count;
+    var leastArea = MIN_COVERAGE_FOR_CUTS * area.width() * area.height() / count();
     var best = 0;
     var longest = 0.0;
     for (var i = 0;

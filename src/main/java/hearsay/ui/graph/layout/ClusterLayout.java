@@ -21,26 +21,12 @@ import java.util.stream.DoubleStream;
 
 /// The layout of a whole cluster, including external nodes. If there are many external nodes, they
 /// share one card so that the local nodes' cards keep their size.
-public final class ClusterLayout {
-  private final double width;
-  private final double height;
-  private final ClusterSnapshot snapshot;
-  private final Map<String, double[]> positions;
-  private final TextSize text;
-
-  private ClusterLayout(
-      double width,
-      double height,
-      ClusterSnapshot snapshot,
-      Map<String, double[]> positions,
-      TextSize text) {
-
-    this.width = width;
-    this.height = height;
-    this.snapshot = snapshot;
-    this.positions = positions;
-    this.text = text;
-  }
+public record ClusterLayout(
+    double width,
+    double height,
+    ClusterSnapshot snapshot,
+    Map<String, double[]> positions,
+    TextSize text) {
 
   /// Lays out a snapshot's nodes. See [CardLayout#plan] for the parameters.
   public static CardPlan plan(

@@ -53,7 +53,7 @@ final class IslandFrames {
           isStacked
               ? new Box(inner.x(), inner.y() + at, inner.width(), size)
               : new Box(inner.x() + at, inner.y(), size, inner.height());
-      islands.add(new Island(side.index(), side.nodes(), frame, em, notes));
+      islands.add(new Island(side.index(), side.nodes(), frame, em, notes, 1));
       at += size + gap;
     }
     return islands;

@@ -55,7 +55,7 @@ public final class SemanticZoom {
         });
     var islands =
         whole.islands().stream()
-            .map(it -> it.in(transform(it.frame(), zoom, graphBounds)))
+            .map(it -> it.in(transform(it.frame(), zoom, graphBounds), it.opacity()))
             .toList();
     return new CardPlan(metrics, seen, whole.collapsed(), collapsed, islands).snapped();
   }

@@ -4,6 +4,7 @@ import hearsay.ui.graph.geometry.Point;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -97,15 +98,10 @@ final class StressLayout {
   private void settle(List<Spring> springs) {
     var random = new SplittableRandom(1);
     var longest = springs.stream().mapToInt(Spring::hops).max().orElse(1);
-    var order = springs.toArray(Spring[]::new);
+    var order = new ArrayList<>(springs);
     var first = (double) longest * longest;
     for (var pass = 0; pass < PASSES; pass++) {
-      for (var i = order.length - 1; i > 0; i--) {
-        var other = random.nextInt(i + 1);
-        var spring = order[i];
-        order[i] = order[other];
-        order[other] = spring;
-      }
+      Collections.shuffle(order, random);
       var step = first * Math.pow(LAST_STEP / first, (double) pass / (PASSES - 1));
       for (var spring : order) {
         pull(spring, Math.min(1, step / (spring.hops() * spring.hops())));

@@ -135,29 +135,6 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    if (!Set.of(
-            STATE,
-            ITEM,
-            TIMESTAMP,
-            DOT,
-            VECTOR,
-            PRINTED,
-            LETTER,
-            WRONG,
-            CHANGED,
-            RESTARTED,
-            UNCONFIRMED,
-            DELIVERED,
-            BUFFERED,
-            COMPARED,
-            SIDES,
-            TINY)
-        .contains(this)) {
-      Map<Link, Box> marks =
-          this == CUT ? Map.of(LINK, Box.around(segment.at(0.5), 1.4 * em, 1.4 * em)) : Map.of();
-      new LinkPainter(palette, em)
-          .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), Set.of(), marks));
-    }
     var dots = new MessagePainter(palette, 0.8 * em, false);
     var badges = new BadgePainter(palette, 0.9 * em);
     var middle = segment.at(0.5);
@@ -191,20 +168,34 @@ public enum GraphSymbol {
             palette.node(0));
       }
       case OPERATION, DELTA, PAIR, CART, WHOLE, REPAIR, BAR, REQUEST, REPLY -> {
+        paintLink(surface, palette, segment, em);
         var bounds = badges.bounds(content(), middle);
         badges.paint(surface, content(), bounds);
         badges.paintArrowhead(surface, bounds, segment);
       }
       case SIDES -> paintSides(surface, palette, middle, em);
       case COMPARED -> paintWord(surface, "3 > 1", middle, em, palette.node(0));
-      case NEWS, OLD -> dots.paint(surface, dot(segment), this == NEWS, DOT_AT);
-      case LOST -> LossSign.paint(surface, palette, middle, dots.radius(), 0);
-      case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> {}
+      case NEWS, OLD -> {
+        paintLink(surface, palette, segment, em);
+        dots.paint(surface, dot(segment), this == NEWS, DOT_AT);
+      }
+      case LOST -> {
+        paintLink(surface, palette, segment, em);
+        LossSign.paint(surface, palette, middle, dots.radius(), 0);
+      }
+      case CUT, ONE_WAY, DOWN, LOSSY, TREE, ENCRYPTED -> paintLink(surface, palette, segment, em);
     }
   }
 
+  private void paintLink(Surface surface, Palette palette, Segment segment, double em) {
+    Map<Link, Box> marks =
+        this == CUT ? Map.of(LINK, Box.around(segment.at(0.5), 1.4 * em, 1.4 * em)) : Map.of();
+    new LinkPainter(palette, em)
+        .paint(surface, new LinkFrame(List.of(line(segment)), Set.of(), Set.of(), marks));
+  }
+
   private static void paintWord(Surface surface, String word, Point at, double em, int argb) {
-    surface.text(word, at.x(), at.y() + 0.36 * em, Surface.Anchor.MIDDLE, em, true, argb);
+    surface.centred(word, at.x(), at.y(), em, true, argb);
   }
 
   private static void paintSides(Surface surface, Palette palette, Point at, double em) {
@@ -218,11 +209,7 @@ public enum GraphSymbol {
 
   private void paintEntry(Surface surface, Palette palette, Point at, double em) {
     if (this == UNCONFIRMED) {
-      var corners = Box.around(at, 2.2 * em, 1.7 * em).corners();
-      for (var i = 0; i < corners.size(); i++) {
-        new Segment(corners.get(i), corners.get((i + 1) % corners.size()))
-            .dashes(surface, 1.5, 3, 3, palette.node(0));
-      }
+      Box.around(at, 2.2 * em, 1.7 * em).dashes(surface, 1.5, 3, 3, palette.node(0));
     } else {
       surface.box(at.x(), at.y(), 1.1 * em, 0.92 * em, 0.3 * em, 0, palette.node(0));
     }

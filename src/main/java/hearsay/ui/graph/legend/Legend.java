@@ -172,7 +172,7 @@ public final class Legend extends Pane {
       case BEHIND -> type == null ? null : new Item("behind", "");
       case CUT -> new Item("cut", "×");
       case LOST -> new Item("lost", "");
-      case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
+      case REPLY -> type == DataType.PN ? new Item("reply", "✓") : null;
       case REDUNDANT -> new Item("old", "");
     };
   }
@@ -209,13 +209,6 @@ public final class Legend extends Pane {
       case CUSTOM_COUNTER -> new Item("whole", "pair", "3");
       case VERSIONED -> new Item("pair", "v3");
       case CART -> new Item("cart", "pair", CartNames.item(MILK));
-    };
-  }
-
-  private static boolean hasDigests(DataType type) {
-    return switch (type) {
-      case PN -> true;
-      case VERSIONED, CART, CUSTOM_COUNTER -> false;
     };
   }
 

@@ -8,6 +8,7 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
+import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -94,15 +95,12 @@ public final class CallPainter {
     var width = isUseful ? bold : Math.max(1, 0.42 * bold);
     var head = Math.min(0.6 * route.length(), 3 + (isUseful ? 4 : 2.6) * bold);
     var shaft = route.part(0, 1 - head / route.length());
-    var neck = shaft.end();
     if (kind == CallArrow.Kind.ASKED) {
       shaft.dashes(surface, width, 2 * bold, 1.4 * bold, colour);
     } else {
       shaft.draw(surface, width, colour);
     }
-    var tip = route.end();
-    surface.arrowhead(
-        neck.x(), neck.y(), tip.x() - neck.x(), tip.y() - neck.y(), 0.42 * head, colour);
+    new Segment(shaft.end(), route.end()).arrowhead(surface, 0.42 * head, colour);
     if (!arrow.isReply()) {
       var radius = 0.5 * width + 0.7 * bold;
       var caller = route.at(Math.min(0.2, radius / route.length()));

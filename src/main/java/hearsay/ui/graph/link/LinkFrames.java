@@ -219,7 +219,7 @@ public final class LinkFrames {
     return isOnTree ? LinkWeight.TREE : isSelected ? LinkWeight.SELECTED : weight;
   }
 
-  private static LinkFaults faults(ClusterSnapshot snapshot, Link link) {
+  static LinkFaults faults(ClusterSnapshot snapshot, Link link) {
     return snapshot.link(link).map(LinkSnapshot::faults).orElse(LinkFaults.NONE);
   }
 

@@ -18,36 +18,23 @@ import hearsay.ui.model.selection.SelectionState;
 import hearsay.ui.model.setup.EngineChoice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import javafx.beans.value.ObservableValue;
 import javafx.scene.control.MenuItem;
 
 /// The context menu of a link, for cutting, healing, slowing and inspecting it. Items that a lesson
 /// locks are disabled.
-public final class LinkMenu {
+public record LinkMenu(
+    ObservableValue<ClusterSnapshot> snapshots,
+    LinkCommands links,
+    CommandGate gate,
+    EngineChoice engine,
+    SelectionState selection) {
   private static final Texts TEXTS = Texts.of(LinkMenu.class);
 
   /// The least real time that slowing adds to a link. Otherwise it adds two hops, so that a detour
   /// through another node is visibly faster.
   private static final double MIN_SLOWING_MILLIS = 1_000;
-
-  private final ObservableValue<ClusterSnapshot> snapshots;
-  private final LinkCommands links;
-  private final CommandGate faultGate;
-  private final EngineChoice engine;
-  private final SelectionState selection;
-
-  public LinkMenu(
-      ObservableValue<ClusterSnapshot> snapshots,
-      LinkCommands links,
-      CommandGate gate,
-      EngineChoice engine,
-      SelectionState selection) {
-    this.snapshots = snapshots;
-    this.links = links;
-    this.faultGate = gate.requiring(Control.EVERYTHING);
-    this.engine = engine;
-    this.selection = selection;
-  }
 
   public List<MenuItem> items(Link link) {
     var both = isSevered(link) && isSevered(link.reversed());
@@ -60,22 +47,22 @@ public final class LinkMenu {
       items.add(direction(link.reversed()));
       // Messages to an external node cannot be delayed.
       if (!both && !NodeNames.isAddress(link.from()) && !NodeNames.isAddress(link.to())) {
-        var slow = item(TEXTS.get("link.slow"), () -> slow(link));
-        slow.setDisable(!faultGate.refusal().isEmpty());
-        items.add(slow);
+        items.add(fault("link.slow", () -> slow(link)));
       }
       if (isSlowed(link) || isSlowed(link.reversed())) {
-        var restore = item(TEXTS.get("link.restore"), () -> restore(link));
-        restore.setDisable(!faultGate.refusal().isEmpty());
-        items.add(restore);
+        items.add(fault("link.restore", () -> restore(link)));
       }
-      var edit = item(TEXTS.get("link.faults"), () -> selection.editFaults(direction));
-      edit.setDisable(!faultGate.refusal().isEmpty());
-      items.add(edit);
+      items.add(fault("link.faults", () -> selection.editFaults(direction)));
     }
     items.add(item(TEXTS.get("link.inspect", pair), () -> selection.inspect(direction)));
     MenuItems.rename(items, snapshots.getValue().names());
     return items;
+  }
+
+  private MenuItem fault(String key, Runnable action) {
+    var item = item(TEXTS.get(key), action);
+    item.setDisable(!gate.requiring(Control.EVERYTHING).refusal().isEmpty());
+    return item;
   }
 
   private MenuItem direction(Link link) {
@@ -95,44 +82,39 @@ public final class LinkMenu {
     var now = snapshots.getValue();
     var millis = Math.max(MIN_SLOWING_MILLIS, 2 * now.hopNanos() / 1e6);
     var nanos = FaultText.clusterNanos(millis, now.clockRate());
-    links.applyFaults(
-        (each, faults) ->
-            each.undirected().equals(link.undirected())
-                ? new LinkFaults(
-                    faults.isSevered(),
-                    faults.latencyNanos() + nanos,
-                    faults.jitterNanos(),
-                    faults.loss(),
-                    faults.duplication(),
-                    faults.reordering())
-                : faults,
+    change(
+        link,
+        it -> delayed(it, it.latencyNanos() + nanos, it.jitterNanos()),
         TEXTS.get(
             "link.slowed", NodeNames.undirected(link), FaultText.duration(nanos, now.clockRate())));
   }
 
   /// Removes the delays of both directions, and keeps their other faults.
   private void restore(Link link) {
+    change(link, it -> delayed(it, 0, 0), TEXTS.get("link.restored", NodeNames.undirected(link)));
+  }
+
+  private void change(Link link, UnaryOperator<LinkFaults> change, String text) {
     links.applyFaults(
-        (each, faults) ->
-            each.undirected().equals(link.undirected())
-                ? new LinkFaults(
-                    faults.isSevered(),
-                    0,
-                    0,
-                    faults.loss(),
-                    faults.duplication(),
-                    faults.reordering())
-                : faults,
-        TEXTS.get("link.restored", NodeNames.undirected(link)));
+        (each, it) -> each.undirected().equals(link.undirected()) ? change.apply(it) : it, text);
+  }
+
+  private static LinkFaults delayed(LinkFaults old, long latencyNanos, long jitterNanos) {
+    return new LinkFaults(
+        old.isSevered(),
+        latencyNanos,
+        jitterNanos,
+        old.loss(),
+        old.duplication(),
+        old.reordering());
   }
 
   private boolean isSlowed(Link link) {
-    var found = snapshots.getValue().links().get(link);
-    return found != null && found.faults().latencyNanos() + found.faults().jitterNanos() > 0;
+    var faults = LinkFrames.faults(snapshots.getValue(), link);
+    return faults.latencyNanos() + faults.jitterNanos() > 0;
   }
 
   private boolean isSevered(Link link) {
-    var found = snapshots.getValue().links().get(link);
-    return found != null && found.faults().isSevered();
+    return LinkFrames.faults(snapshots.getValue(), link).isSevered();
   }
 }

@@ -245,7 +245,7 @@ public final class LinkPainter {
       case NEXT -> strokes.draw(line.route(), treeFactor, palette.ink());
     }
     if (line.isEncrypted()) {
-      new Padlock(surface, thickness).draw(line.route(), palette);
+      padlock(surface, line.route());
     }
   }
 
@@ -288,21 +288,12 @@ public final class LinkPainter {
         surface, fraction, 3.4 * thickness, 2.4 * thickness, Math.max(1.6, thickness), color);
   }
 
-  /// The padlock symbol on a link that uses mutual TLS, scaled to the link's width.
-  private record Padlock(Surface surface, double thickness) {
-    /// The padlock's position along the link, from 0 to 1. The padlock is off-centre because the
-    /// links of a mesh cross at their midpoints.
-    private static final double WHERE = 0.45;
-
-    /// The minimum length of a link that shows a padlock, in padlock half-widths.
-    private static final double SHORTEST_LINK = 12;
-
-    void draw(Route route, Palette palette) {
-      var half = Math.max(3.5, 1.5 * thickness);
-      if (route.length() < SHORTEST_LINK * half) {
-        return;
-      }
-      var at = route.at(WHERE);
+  /// Draws the padlock of a link that uses mutual TLS, scaled to the link's width.
+  private void padlock(Surface surface, Route route) {
+    var half = Math.max(3.5, 1.5 * thickness);
+    if (route.length() >= 12 * half) {
+      // Off-centre, because the links of a mesh cross at their midpoints.
+      var at = route.at(0.45);
       var bodyY = at.y() + 0.5 * half;
       surface.disc(at.x(), at.y(), 2.1 * half, palette.background());
       surface.ring(at.x(), bodyY - 0.8 * half, 0.65 * half, 0.32 * half, palette.muted());

@@ -93,7 +93,7 @@ public final class LinkRouter {
     Island before = null;
     for (var island : plan.islands()) {
       var frame = island.frame();
-      boxes.add(new Box(frame.x(), frame.y(), frame.width(), island.body().y() - frame.y()));
+      boxes.add(island.heading());
       if (before != null) {
         var size = GAP_MARK_EMS * island.em();
         boxes.add(

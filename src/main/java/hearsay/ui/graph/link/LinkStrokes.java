@@ -72,7 +72,7 @@ record LinkStrokes(Surface surface, LinkDegradation degradation, double thicknes
   void paintDelay(Box place, Palette palette) {
     var size = LABEL_SIZE * thickness;
     var at = place.center();
-    surface.box(at.x(), at.y(), place.width() / 2, place.height() / 2, 4, 0, palette.background());
+    place.draw(surface, 4, 0, palette.background());
     surface.text(
         degradation.delay(),
         at.x(),

@@ -1,6 +1,7 @@
 package hearsay.ui.graph.link;
 
 import hearsay.base.text.Texts;
+import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
@@ -108,10 +109,7 @@ public final class SplitHint {
   }
 
   private void showIfWanted() {
-    var scene = graph.getScene();
-    if (scene == null
-        || scene.getWindow() == null
-        || !scene.getWindow().isShowing()
+    if (!Visibility.isInOpenWindow(graph)
         || !isWanted.getAsBoolean()
         || appearance.stageProperty().get() == StageView.INSIDE) {
       return;

@@ -7,6 +7,7 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Route;
+import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.Trail;
@@ -61,12 +62,9 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
   private static void paintArrow(Surface surface, Route route, double width, int argb) {
     double head = Math.min(0.6 * route.length(), 6 + 3 * width);
     var shaft = route.part(0, 1 - head / route.length());
-    var neck = shaft.end();
-    var tip = route.end();
     shaft.draw(surface, width, argb);
     surface.disc(route.start().x(), route.start().y(), 3 + width, argb);
-    surface.arrowhead(
-        neck.x(), neck.y(), tip.x() - neck.x(), tip.y() - neck.y(), 0.42 * head, argb);
+    new Segment(shaft.end(), route.end()).arrowhead(surface, 0.42 * head, argb);
   }
 
   /// Returns a value that is equal for as long as [#paintAboveCards] draws the same.
@@ -84,10 +82,9 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
       var card = plan.find(origin.node());
       if (card != null) {
         var frame = card.grown(trunk() / 2);
-        var at = frame.center();
         double corner = plan.metrics().corner() + trunk() / 2;
         int argb = colour(origin.colour());
-        surface.box(at.x(), at.y(), frame.width() / 2, frame.height() / 2, corner, trunk(), argb);
+        frame.draw(surface, corner, trunk(), argb);
         if (!origin.amount().equals(Tally.ZERO)) {
           paintAmount(surface, NodeNames.signed(origin.amount()), frame, argb);
         }
@@ -102,7 +99,7 @@ public record TrailPainter(Palette palette, CardPlan plan, Trail trail) {
     double x = card.x() > 2 * half ? card.x() - 0.9 * half : card.right() + 0.9 * half;
     double y = card.y() + 0.7 * size;
     surface.box(x, y, half, 0.7 * size, 0.7 * size, 0, argb);
-    surface.text(text, x, y + 0.36 * size, Surface.Anchor.MIDDLE, size, true, palette.onNode());
+    surface.centred(text, x, y, size, true, palette.onNode());
   }
 
   private int colour(int index) {

@@ -85,8 +85,8 @@ public record MergePainter(MergeTable table, Palette palette) {
   private record Drawing(
       Surface surface, Palette palette, MergeLayout layout, double font, Box panel) {
     void paint() {
-      box(panel, 0.45 * font, 0, palette.surface());
-      box(panel, 0.45 * font, 1, palette.line());
+      panel.draw(surface, 0.45 * font, 0, palette.surface());
+      panel.draw(surface, 0.45 * font, 1, palette.line());
       var table = layout.table();
       var inner = panel.grown(-MARGIN * font);
       var top = inner.y() + (layout.hasColumns() ? HEADING * font : 0);
@@ -111,9 +111,9 @@ public record MergePainter(MergeTable table, Palette palette) {
 
     private void band(Row row, Box band) {
       if (row.side() == Row.RESULT) {
-        box(band, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
+        band.draw(surface, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
       } else {
-        box(band, 0.3 * font, 0, palette.side(row.side()));
+        band.draw(surface, 0.3 * font, 0, palette.side(row.side()));
       }
     }
 
@@ -174,7 +174,7 @@ public record MergePainter(MergeTable table, Palette palette) {
         var frame = column(i, top + HEADING * font, table.sides().size() * ROW * font);
         var x = frame.center().x();
         text(MergeLayout.heading(table.columns().get(i)), x, y, Anchor.MIDDLE, size, colour);
-        box(frame, 0.22 * font, Math.max(1, 0.07 * font), colour);
+        frame.draw(surface, 0.22 * font, Math.max(1, 0.07 * font), colour);
         if (table.result().isPresent()) {
           surface.arrowhead(x, frame.bottom(), 0, DROP * font, 0.42 * font, colour);
         }
@@ -234,8 +234,8 @@ public record MergePainter(MergeTable table, Palette palette) {
             case DROPPED -> palette.muted();
             case LOST -> palette.cutText();
             case KEPT, WRITTEN, EXPECTED -> {
-              box(
-                  bounds,
+              bounds.draw(
+                  surface,
                   0.22 * size,
                   0,
                   cell.fate() == Fate.EXPECTED ? palette.cutText() : colour);
@@ -247,11 +247,6 @@ public record MergePainter(MergeTable table, Palette palette) {
 
     private int colour(int index) {
       return index < 0 ? palette.accent() : palette.node(index);
-    }
-
-    private void box(Box box, double radius, double thickness, int argb) {
-      var at = box.center();
-      surface.box(at.x(), at.y(), box.width() / 2, box.height() / 2, radius, thickness, argb);
     }
 
     /// Draws bold text whose middle is at `y`.

@@ -2,6 +2,7 @@ package hearsay.ui.graph.model;
 
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
+import hearsay.journal.JournalPages;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
@@ -110,19 +111,11 @@ public record CardMarks(
     var earlier = new HashMap<String, ReplicaState>();
     if (snapshot.nodes().size() <= Replicas.MAX_BAR_NODES) {
       var sinceNanos = clusterNanos - (long) (HIGHLIGHT_NANOS * snapshot.clockRate());
-      for (var entry : recent(journal, snapshot)) {
-        if (entry.atNanos() >= sinceNanos) {
-          collect(entry, earlier);
-        }
-      }
+      JournalPages.forward(journal, snapshot.position() - MAX_SEARCHED, snapshot.position())
+          .filter(entry -> entry.atNanos() >= sinceNanos)
+          .forEach(entry -> collect(entry, earlier));
     }
     return new CardMarks(earlier, pointedAt, false);
-  }
-
-  private static List<JournalEntry> recent(Journal journal, ClusterSnapshot snapshot) {
-    var from = Math.max(journal.begin(), snapshot.position() - MAX_SEARCHED);
-    var to = Math.min(journal.end(), snapshot.position());
-    return from < to ? journal.read(from, (int) (to - from)) : List.of();
   }
 
   private static void collect(JournalEntry entry, Map<String, ReplicaState> earlier) {

@@ -58,18 +58,6 @@ public final class CardModels {
       boolean isReadOnly,
       CardMarks marks,
       Map<String, Badge> badges) {
-    public UiState(
-        Map<String, Operation> armed,
-        Map<String, Detail> refusals,
-        String selected,
-        boolean showsCountdown,
-        boolean isReadOnly) {
-      this(armed, refusals, selected, showsCountdown, isReadOnly, CardMarks.NONE, Map.of());
-    }
-
-    static UiState none(boolean showsCountdown, boolean isReadOnly) {
-      return new UiState(Map.of(), Map.of(), "", showsCountdown, isReadOnly);
-    }
 
     @Nullable Operation armed(String node) {
       return isReadOnly ? null : armed.get(node);

@@ -41,17 +41,7 @@ public record CardPlan(
       CollapsedNodes collapsed,
       CardMetrics collapsedMetrics,
       List<Island> islands) {
-    this(metrics, boxes, collapsed, collapsedMetrics, islands, Bends.NONE);
-  }
-
-  public CardPlan(
-      CardMetrics metrics,
-      Map<String, Box> boxes,
-      CollapsedNodes collapsed,
-      CardMetrics collapsedMetrics,
-      List<Island> islands,
-      Bends bends) {
-    this(metrics, boxes, collapsed, collapsedMetrics, islands, bends, Map.of());
+    this(metrics, boxes, collapsed, collapsedMetrics, islands, Bends.NONE, Map.of());
   }
 
   public CardPlan {
@@ -139,7 +129,7 @@ public record CardPlan(
   public CardPlan stretchedDown(double factor) {
     var moved = new LinkedHashMap<String, Box>();
     boxes.forEach((name, box) -> moved.put(name, box.moved(0, (factor - 1) * box.center().y())));
-    return new CardPlan(metrics, moved, collapsed, collapsedMetrics, islands, bends);
+    return new CardPlan(metrics, moved, collapsed, collapsedMetrics, islands, bends, Map.of());
   }
 
   /// A copy snapped to whole pixels, so that text and edges are sharp.

@@ -27,18 +27,15 @@ public record Island(int side, Set<String> cards, Box frame, double em, int note
     cards = Set.copyOf(cards);
   }
 
-  public Island(int side, Set<String> cards, Box frame, double em, int notes) {
-    this(side, cards, frame, em, notes, 1);
-  }
-
   /// The part below the heading.
   public Box body() {
     var heading = Math.min(frame.height() / 2, (TITLE_EMS + notes * NOTE_EMS) * em);
     return new Box(frame.x(), frame.y() + heading, frame.width(), frame.height() - heading);
   }
 
-  public Island in(Box other) {
-    return in(other, opacity);
+  /// The part above the [#body].
+  public Box heading() {
+    return new Box(frame.x(), frame.y(), frame.width(), body().y() - frame.y());
   }
 
   public Island in(Box other, double otherOpacity) {

@@ -4,6 +4,7 @@ import hearsay.ui.graph.card.CardPane;
 import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.layout.Camera;
+import hearsay.ui.graph.style.Ancestors;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,30 +17,18 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 
 /// Arrow key navigation between the cards, the waiting messages and the discovery server.
-public final class GraphFocus {
-  private final Node graph;
-  private final CardPane cards;
-  private final List<Pane> controls;
-  private final Supplier<Map<String, Box>> places;
-  private final Camera camera;
-  private final Runnable relayout;
+///
+/// @param controls panes whose buttons are also targets
+/// @param relayout must redraw the graph after the viewport has moved
+public record GraphFocus(
+    Node graph,
+    CardPane cards,
+    List<Pane> controls,
+    Supplier<Map<String, Box>> places,
+    Camera camera,
+    Runnable relayout) {
 
-  /// Attaches the key handler. `relayout` must redraw the graph after the viewport has moved.
-  ///
-  /// @param controls panes whose buttons are also targets
-  public GraphFocus(
-      Node graph,
-      CardPane cards,
-      List<Pane> controls,
-      Supplier<Map<String, Box>> places,
-      Camera camera,
-      Runnable relayout) {
-    this.graph = graph;
-    this.cards = cards;
-    this.controls = controls;
-    this.places = places;
-    this.camera = camera;
-    this.relayout = relayout;
+  public void attach() {
     // A filter, to override the buttons' default arrow key traversal.
     graph.addEventFilter(KeyEvent.KEY_PRESSED, this::onKeyPressed);
   }
@@ -91,13 +80,7 @@ public final class GraphFocus {
 
   private String focused() {
     var scene = graph.getScene();
-    for (var node = scene == null ? null : scene.getFocusOwner();
-        node != null;
-        node = node.getParent()) {
-      if (node instanceof NodeCard card) {
-        return card.name();
-      }
-    }
-    return "";
+    var owner = scene == null ? null : scene.getFocusOwner();
+    return Ancestors.innermost(owner, NodeCard.class).map(NodeCard::name).orElse("");
   }
 }

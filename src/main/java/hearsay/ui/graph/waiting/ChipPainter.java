@@ -92,8 +92,8 @@ final class ChipPainter {
   static void paintCount(Surface surface, Palette palette, Chip chip) {
     var em = Math.rint(countEm(chip));
     var box = countBounds(chip).snapped();
-    BadgePainter.box(surface, box, CORNER * em, 0, palette.surface());
-    BadgePainter.box(surface, box, CORNER * em, 2, colour(palette, chip));
+    box.draw(surface, CORNER * em, 0, palette.surface());
+    box.draw(surface, CORNER * em, 2, colour(palette, chip));
     title(surface, chip.count(), box, em, palette.ink());
   }
 
@@ -112,18 +112,15 @@ final class ChipPainter {
     var box = Box.around(center, chip.box().width(), chip.box().height()).snapped();
     var colour = colour(palette, chip);
     var corner = chip.shown().cells().isEmpty() ? CORNER * em : 0.45 * em;
-    BadgePainter.box(surface, box.grown(2), corner + 2, 0, palette.background());
+    box.grown(2).draw(surface, corner + 2, 0, palette.background());
     if (isSelected) {
-      BadgePainter.box(surface, box.grown(5), corner + 5, 3, palette.accent());
+      box.grown(5).draw(surface, corner + 5, 3, palette.accent());
     }
     var arrow = arrow(box, chip.link(), em);
     if (arrow.length() >= 1) {
-      var from = arrow.start();
-      var tip = arrow.end();
-      surface.arrowhead(
-          from.x(), from.y(), tip.x() - from.x(), tip.y() - from.y(), 0.5 * em, colour);
+      arrow.arrowhead(surface, 0.5 * em, colour);
     }
-    BadgePainter.box(surface, box, corner, 0, colour);
+    box.draw(surface, corner, 0, colour);
     title(surface, chip.title(), box, em, palette.onNode());
     if (!chip.shown().cells().isEmpty()) {
       var top = box.y() + TITLE_HEIGHT * em;

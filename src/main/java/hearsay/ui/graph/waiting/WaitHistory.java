@@ -2,6 +2,7 @@ package hearsay.ui.graph.waiting;
 
 import hearsay.engine.protocol.Message;
 import hearsay.journal.Journal;
+import hearsay.journal.JournalPages;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.NodeNames;
@@ -15,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The order in which messages began and ceased to wait, since the last moment when none waited.
 final class WaitHistory {
-  private static final int ENTRIES_PER_READ = 4_096;
 
   /// @param message the content of a message that begins to wait, if the journal still has it
   record Change(Chip.Id id, boolean isStart, @Nullable Message message) {}
@@ -32,10 +32,8 @@ final class WaitHistory {
     var base = journal.base();
     base.flights().values().forEach(it -> history.sent(it.frame(), it.message()));
     base.waiting().forEach(message -> history.start(message.frame(), Chip.Id.of(message)));
-    for (var from = base.position(); from < now.position(); from += ENTRIES_PER_READ) {
-      var count = (int) Math.min(ENTRIES_PER_READ, now.position() - from);
-      journal.read(from, count).forEach(entry -> history.apply(entry.event()));
-    }
+    JournalPages.forward(journal, base.position(), now.position())
+        .forEach(entry -> history.apply(entry.event()));
     // Entries may have been evicted meanwhile, and every message needs a place.
     now.waiting().forEach(message -> history.start(message.frame(), Chip.Id.of(message)));
     return List.copyOf(history.changes);

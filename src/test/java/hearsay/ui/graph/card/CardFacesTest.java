@@ -9,6 +9,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
 import hearsay.ui.OnFx;
 import hearsay.ui.graph.model.CardFit;
+import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
@@ -141,7 +142,7 @@ class CardFacesTest {
 
   private NodeCard card(Rule rule, String story, CardMetrics size) throws Exception {
     var now = Stories.record(rule, story).journal().latest();
-    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, CardMarks.NONE, Map.of());
     var models =
         CardModels.of(now, now.groups(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, 0);
     return onFx(() -> {

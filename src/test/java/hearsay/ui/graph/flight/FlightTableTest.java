@@ -24,8 +24,8 @@ class FlightTableTest {
     var way = Segment.between(world.plan().boxes().get("n1"), world.plan().boxes().get("n2"));
     var half = flights.fraction(0, GraphWorld.HOP_NANOS / 2);
     assertThat(half).isCloseTo(0.5, Offset.offset(1e-6));
-    assertThat(flights.x(0, half)).isCloseTo(way.at(0.5).x(), Offset.offset(1e-6));
-    assertThat(flights.y(0, half)).isCloseTo(way.at(0.5).y(), Offset.offset(1e-6));
+    assertThat(flights.route(0).at(half).x()).isCloseTo(way.at(0.5).x(), Offset.offset(1e-6));
+    assertThat(flights.route(0).at(half).y()).isCloseTo(way.at(0.5).y(), Offset.offset(1e-6));
     assertThat(flights.fraction(0, 9 * GraphWorld.HOP_NANOS)).isEqualTo(1);
   }
 

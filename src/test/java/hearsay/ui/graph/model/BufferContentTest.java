@@ -14,6 +14,7 @@ import hearsay.journal.event.JournalEvent;
 import hearsay.story.Stories;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,7 +125,7 @@ class BufferContentTest {
 
   private static CardModel n3(Journal journal) {
     var snapshot = journal.latest();
-    var ui = CardModels.UiState.none(false, false);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, CardMarks.NONE, Map.of());
     return requireNonNull(
         CardModels.of(snapshot, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0).get("n3"));
   }

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class CardModelsTest {
-  private static final CardModels.UiState NONE = CardModels.UiState.none(true, false);
+  private static final CardModels.UiState NONE =
+      new CardModels.UiState(Map.of(), Map.of(), "", true, false, CardMarks.NONE, Map.of());
 
   @Test
   void equalStatesHaveEqualMarksAndOthersDoNot() {
@@ -68,7 +69,9 @@ class CardModelsTest {
             Map.of("n1", Detail.literal("can't go below 0")),
             "n1",
             true,
-            false);
+            false,
+            CardMarks.NONE,
+            Map.of());
 
     var card = shown(GraphWorld.mesh(2), wishes).get("n1");
 
@@ -80,7 +83,9 @@ class CardModelsTest {
 
   @Test
   void aReadOnlyCardHidesWhatIsArmed() {
-    var wishes = new CardModels.UiState(Map.of("n1", Operation.of(1)), Map.of(), "n1", true, true);
+    var wishes =
+        new CardModels.UiState(
+            Map.of("n1", Operation.of(1)), Map.of(), "n1", true, true, CardMarks.NONE, Map.of());
 
     var card = shown(GraphWorld.mesh(2), wishes).get("n1");
 

@@ -13,6 +13,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.story.Stories;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +76,7 @@ class CrashedNodeTest {
   }
 
   private static CardModel card(ClusterSnapshot now) {
-    var ui = CardModels.UiState.none(false, false);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, CardMarks.NONE, Map.of());
     var cards =
         CardModels.of(now, now.groups(), CardPlan.EMPTY.collapsed(), ui, Highlights.NONE, 0);
     return requireNonNull(cards.get("n1"));

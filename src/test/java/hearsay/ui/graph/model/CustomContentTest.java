@@ -13,6 +13,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.CustomWorld;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -83,7 +84,7 @@ class CustomContentTest {
   }
 
   private static CardModel card(ClusterSnapshot snapshot, String node) {
-    var ui = CardModels.UiState.none(false, false);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, CardMarks.NONE, Map.of());
     return requireNonNull(
         CardModels.of(snapshot, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0).get(node));
   }

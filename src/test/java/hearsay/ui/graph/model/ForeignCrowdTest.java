@@ -138,7 +138,7 @@ class ForeignCrowdTest {
         world.snapshot(),
         List.copyOf(world.snapshot().groups()),
         plan.collapsed(),
-        CardModels.UiState.none(false, false),
+        new CardModels.UiState(Map.of(), Map.of(), "", false, false, CardMarks.NONE, Map.of()),
         Highlights.NONE,
         world.nowNanos);
   }

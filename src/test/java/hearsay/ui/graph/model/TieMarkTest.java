@@ -7,6 +7,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ class TieMarkTest {
 
   private static List<CardModel> cards(Story story) {
     var now = story.snapshot();
-    var ui = CardModels.UiState.none(false, false);
+    var ui = new CardModels.UiState(Map.of(), Map.of(), "", false, false, CardMarks.NONE, Map.of());
     var cards = CardModels.of(now, List.of(), CollapsedNodes.NONE, ui, Highlights.NONE, 0);
     return List.copyOf(new TreeMap<>(cards).values());
   }
