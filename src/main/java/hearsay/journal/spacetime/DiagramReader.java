@@ -18,6 +18,8 @@ public final class DiagramReader implements JournalCursor.Reader {
   /// Indexes all entries before position `to` in one blocking call.
   public static DiagramIndex readAll(Journal journal, long to) {
     var reader = new DiagramReader();
+    reader.journal = journal;
+    reader.begin(journal.base(), 0); // the cursor does not begin in a journal without entries
     DiagramIndex index;
     do {
       index = reader.read(journal, to, Long.MAX_VALUE);

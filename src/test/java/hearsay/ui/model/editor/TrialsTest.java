@@ -1,8 +1,8 @@
 package hearsay.ui.model.editor;
 
-import hearsay.cluster.clock.Pace;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.cluster.clock.Pace;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Press;
 import java.io.IOException;
