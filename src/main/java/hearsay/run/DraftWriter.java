@@ -82,8 +82,8 @@ final class DraftWriter {
     var run = script.runOf(slot);
     var planned = slot.scene();
     var source = planned.source();
-    if (run.map(Run::isTrial).orElse(slot.isOfText() && !slot.isTouched())) {
-      addTrial(slot, place);
+    if (run.map(Run::isTrial).orElse(slot.isTrial(slot.isTouched()))) {
+      addTrial(slot, script);
       return;
     } else if (source != null) {
       copyUpTo(source.story() + 1);
@@ -129,13 +129,15 @@ final class DraftWriter {
   }
 
   /// A trial leaves the text as it is, apart from new names, and is shown at the scene's own place.
-  private void addTrial(Slot slot, Run.Place place) {
+  private void addTrial(Slot slot, Script script) {
     var source = original == null ? null : original.scene().source();
     if (original != null && source != null) {
       int scene = indexOf(source) + addedBefore;
       slot.renaming().ifPresent(it -> renamings.add(Map.entry(scene, it)));
-      if (place.run().slot.equals(slot)) {
-        mark(scene, place.taken(), original.said(place.taken()));
+      if (script.place().run().slot.equals(slot)) {
+        int left = script.runOf(original).map(Run::takenAtExit).orElse(original.replay().planned());
+        int taken = Math.min(script.place().taken(), left);
+        mark(scene, taken, original.said(taken));
       }
     }
   }

@@ -299,9 +299,9 @@ public final class Run {
     return slot.isVariation() && !(slot.isTouched() && isImprovised());
   }
 
-  /// Whether this is a bare variation of a story's scene. A story's text does not follow it.
+  /// See [Slot#isTrial].
   public boolean isTrial() {
-    return slot.isOfText() && isBareVariation();
+    return slot.isTrial(!isBareVariation());
   }
 
   /// The scene's steps that are still to come. An improvised step sets them aside.

@@ -584,7 +584,7 @@ public final class RunController implements AutoCloseable {
   private Slot slotToRepeat(Scene scene) {
     var run = script.place().run();
     if (!scene.isStory()) {
-      return new Slot(scene);
+      return run.isTrial() ? Slot.ofVariation(run, scene, -1, null) : new Slot(scene);
     }
     return run.isImprovised() ? new Slot(run.slot.scene()) : run.slot;
   }

@@ -72,6 +72,10 @@ public record Scene(
     return source == null ? "" : source.title();
   }
 
+  boolean hasProse() {
+    return !title().isEmpty() || !cues.stream().allMatch(it -> it.content() instanceof Cue.Show);
+  }
+
   public List<Press> presses() {
     return Press.of(title(), steps, cues);
   }

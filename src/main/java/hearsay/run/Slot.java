@@ -17,6 +17,7 @@ final class Slot {
   private boolean isDetour;
   private boolean isVariation;
   private boolean isOfText;
+  private boolean isGuarded;
   private boolean isTouched;
   private @Nullable Renaming renaming;
   private int entry = -1;
@@ -37,6 +38,7 @@ final class Slot {
     var slot = new Slot(scene);
     slot.isVariation = true;
     slot.isOfText = run.scene().source() != null || run.isTrial();
+    slot.isGuarded = run.slot.isGuarded || (renaming == null && run.scene().hasProse());
     slot.renaming = renaming;
     slot.entry = entry;
     return slot;
@@ -46,9 +48,10 @@ final class Slot {
     return isVariation;
   }
 
-  /// Whether this is a variation of a scene in the story's text, or of a trial of one.
-  boolean isOfText() {
-    return isOfText;
+  /// Whether this is a variation of a scene in the story's text, which the text does not follow. It
+  /// does once the user takes steps here, but only if that scene has no words or title.
+  boolean isTrial(boolean hasOwnSteps) {
+    return isOfText && (isGuarded || !hasOwnSteps);
   }
 
   Optional<Renaming> renaming() {

@@ -93,12 +93,14 @@ final class LineSlips {
   static Optional<String> splitName(String line, ProcessNames names) {
     var text = LIST.matcher(ShortNotation.plain(StoryParser.withoutComment(line))).replaceAll("");
     // In `m1>Ana Ben+1`, one name ends a step and the other begins the next.
-    var apart = "(?iU)(?<![>=])\\b%1$s\\b|\\b%1$s\\b(?!\\h*+[-+>=:])";
     return names.list().stream()
         .gather(Gatherers.windowSliding(2))
         .filter(pair -> pair.size() == 2)
         .map(pair -> String.join(" ", pair))
-        .filter(it -> Pattern.compile(apart.formatted(it)).matcher(text).find())
+        .filter(it ->
+            Pattern.compile("(?iU)(?<![>=])\\b%1$s\\b|\\b%1$s\\b(?!\\h*+[-+>=:])".formatted(it))
+                .matcher(text)
+                .find())
         .findFirst();
   }
 

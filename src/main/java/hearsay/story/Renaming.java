@@ -5,8 +5,10 @@ import hearsay.base.text.Texts;
 import hearsay.journal.event.Step;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -102,27 +104,20 @@ public record Renaming(ProcessNames names, UnaryOperator<List<Step>> steps) {
     for (var story : lecture.stories()) {
       var lines = story.prose().text().lines().toList();
       var commands = lines.stream().map(it -> it.substring(0, endOfCommands(it))).toList();
-      var old =
-          former.keySet().stream()
-              .filter(
-                  it -> commands.stream().noneMatch(line -> uses(line, it)) || NameList.isId(it))
-              .filter(it ->
-                  NameList.isId(former.get(it))
-                      || commands.stream().anyMatch(line -> uses(line, former.get(it))))
-              .toList();
+      Predicate<String> isKnown = name -> commands.stream().anyMatch(it -> uses(it, name));
+      var old = new LinkedHashMap<>(former);
+      old.keySet().removeIf(isKnown.and(it -> !NameList.isId(it)));
+      old.values().removeIf(isKnown.or(NameList::isId).negate());
       for (var line : lines) {
-        int at = ++number;
+        number++;
         var words = line.substring(endOfCommands(line));
-        old.stream()
-            .filter(it -> !words.startsWith("#") && uses(words, it))
-            .limit(1)
-            .forEach(it ->
-                warnings.add(
-                    StoryWarning.of(
-                        at,
-                        "advice.renamed",
-                        ProcessNames.spaced(it),
-                        ProcessNames.spaced(former.get(it)))));
+        for (var name : old.entrySet()) {
+          if (!words.startsWith("#") && uses(words, name.getKey())) {
+            var now = ProcessNames.spaced(name.getValue());
+            warnings.add(
+                StoryWarning.of(number, "advice.renamed", ProcessNames.spaced(name.getKey()), now));
+          }
+        }
       }
     }
     return warnings;

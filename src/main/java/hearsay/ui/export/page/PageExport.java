@@ -161,10 +161,8 @@ public final class PageExport {
       Path file,
       DoubleConsumer progress)
       throws IOException {
-    var journal =
-        recording
-            .journal()
-            .recordedUntil(recording.journal().end()); // a live journal keeps growing
+    var live = recording.journal();
+    var journal = live.recordedUntil(live.end()); // a live journal keeps growing
     long first = Math.clamp(range.from(), journal.begin(), journal.end());
     var presses =
         PagePress.of(journal, first, Math.clamp(range.to(), first, journal.end()), options);

@@ -33,20 +33,16 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   /// A row's tinted band with its cells, or the note with its words.
   private record Band(Box box, List<Placed> cells) {}
 
-  public NarrowMerge {
-    table = isUsual(table, width, font) ? table : table.shortened();
-  }
-
   public double height() {
-    return isUsual(table, width, font)
-        ? Math.ceil(usualFont(font) * (new MergeLayout(table).height() + 2 * MergePainter.GAP))
+    return isUsual()
+        ? Math.ceil(usualFont() * (new MergeLayout(table).height() + 2 * MergePainter.GAP))
         : Math.ceil(bands().getLast().box().bottom() + 1);
   }
 
   /// Draws the table at the top of the stage.
   public void paint(Surface surface) {
     var painter = new MergePainter(table, palette);
-    if (isUsual(table, width, font)) {
+    if (isUsual()) {
       painter.paint(surface, new Box(0, 0, width, height()));
       return;
     }
@@ -63,12 +59,12 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
         });
   }
 
-  private static double usualFont(double font) {
+  private double usualFont() {
     return Math.ceil(font / MergeLayout.SMALL_FONT);
   }
 
-  private static boolean isUsual(MergeTable table, double width, double font) {
-    return usualFont(font) * (new MergeLayout(table).maxWidth() + 2 * MergePainter.GAP) <= width;
+  private boolean isUsual() {
+    return usualFont() * (new MergeLayout(table).maxWidth() + 2 * MergePainter.GAP) <= width;
   }
 
   private List<Band> bands() {

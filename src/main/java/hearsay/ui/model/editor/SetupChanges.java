@@ -13,7 +13,6 @@ import hearsay.ui.model.message.Caption;
 import hearsay.ui.model.message.Captions;
 import hearsay.ui.model.setup.ClusterChoice;
 import hearsay.ui.model.steps.StoryPlayer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -56,19 +55,21 @@ public record SetupChanges(
       keep(); // the scene has nothing yet that its setup could falsify
       return List.of();
     }
-    var offers = new ArrayList<Caption.Run>();
-    if (edited(SetupLines::change).isPresent()) {
-      offers.add(new Caption.Run(TEXTS.phrase("change.keep"), () -> run.submit(this::keep)));
-      offers.add(new Caption.Run(TEXTS.phrase("change.repeat"), () -> run.submit(this::repeat)));
-    }
-    return offers;
+    return edited(SetupLines::change).isEmpty()
+        ? List.of()
+        : List.of(
+            new Caption.Run(TEXTS.phrase("change.keep"), () -> run.submit(this::keep)),
+            new Caption.Run(TEXTS.phrase("change.repeat"), () -> run.submit(this::repeat)));
   }
 
   private void keep() {
     boolean hasWords = run.script().outline().hasWords();
     change(
         SetupLines::change,
-        _ -> captions.showText(TEXTS.phrase(hasWords ? "change.kept.words" : "change.kept")));
+        kept -> {
+          captions.showText(TEXTS.phrase(hasWords ? "change.kept.words" : "change.kept"));
+          warnings.onChanged(kept);
+        });
   }
 
   private void repeat() {
@@ -154,9 +155,9 @@ public record SetupChanges(
   private void keepNames(Lecture before, boolean isKept) {
     var after = run.draft().lecture();
     if (isKept && run.script().place().run().isTrial() && editor.revisions().canAdopt()) {
-      editor.revisions().change(before, after, () -> warnings.onRenamed(after));
+      editor.revisions().change(before, after, () -> warnings.onChanged(after));
     } else {
-      warnings.onRenamed(after);
+      warnings.onChanged(after);
     }
   }
 }

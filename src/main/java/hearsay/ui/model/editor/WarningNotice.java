@@ -7,6 +7,7 @@ import hearsay.story.StoryWarning;
 import hearsay.ui.model.message.Notice;
 import hearsay.ui.model.message.Notices;
 import java.util.List;
+import java.util.stream.Stream;
 import javafx.beans.value.ObservableValue;
 import org.jspecify.annotations.Nullable;
 
@@ -41,11 +42,17 @@ public final class WarningNotice {
     }
   }
 
-  /// Warns of words that still use an old name, unless the editor lists them.
-  void onRenamed(Lecture story) {
+  /// Warns of what a new setup has made false, unless the editor lists it.
+  void onChanged(Lecture story) {
     var document = editor.text().shownDocument();
     opened = isProjected.getValue() || editor.shownProperty().get() ? null : document;
-    tell(document.staleWords(story));
+    if (opened != null) {
+      var stale = document.staleWords(story);
+      editor
+          .text()
+          .warnings()
+          .check(story, it -> tell(Stream.concat(stale.stream(), it.stream()).toList()));
+    }
   }
 
   private void tell(List<StoryWarning> warnings) {

@@ -328,7 +328,8 @@ public final class VerdictController {
     }
     if (viewModel.presentation().get().next() == Presentation.Next.RETURNS
         && !isLecturing()
-        && !viewModel.editor().shownProperty().get()) { // the editor keeps what is clicked
+        && (!viewModel.editor().shownProperty().get()
+            || viewModel.timeline().run().isTrial())) { // the editor keeps what is clicked
       return TEXTS.get("hint.resume");
     }
     return viewModel

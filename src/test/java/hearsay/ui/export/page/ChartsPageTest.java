@@ -129,6 +129,7 @@ class ChartsPageTest {
 
   @Test
   void aKeyThatIsTooLongKeepsOnlyTheTitlesThatTellItsCurvesApart() throws Exception {
+    browser.resize(390, 610);
     var padding = " in a scene whose title is so long that it goes on for several lines";
     openAtEnd(
         gossip("Small", "push").replace("nodes 25", "nodes 16")

@@ -117,6 +117,7 @@ class KeptWorkPageTest {
 
     publish(TITLE + FIRST + SECOND.replace("say: So.\n", "") + "scene: Third\nsay: End.");
     browser.reload();
+    press("PageUp"); // from the press that now marks the answer
     assertThat(browser.texts("#title, #step")).containsExactly("Second", "n1+1");
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.clock.Pace;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Press;
+import hearsay.ui.model.message.Notice;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -92,6 +93,40 @@ class TrialsTest {
     IntStream.range(0, 40).forEach(_ -> ClickedDemo.idle(author, 0.25));
 
     assertThat(author.offer("change.keep")).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void nextReturnsToTheQuestionFromAllThatWasTried(boolean isCompared) {
+    author.play(LECTURE);
+    IntStream.range(0, 5).forEach(_ -> author.next());
+    author.act(author.editor::open);
+    choose(Rule.PN);
+
+    author.act(
+        isCompared ? author.offer("choice.compare").orElseThrow() : author.model.links()::healAll);
+    assertThat(author.text()).isEqualTo(LECTURE);
+    author.next();
+
+    assertThat(author.text()).isEqualTo(LECTURE);
+    assertThat(author.model.timeline().script().outline().press().map(Press::kind))
+        .contains(Press.Kind.ASK);
+    assertThat(author.lab.value("n2")).isEqualTo(1);
+  }
+
+  @Test
+  void keepingARuleThatFalsifiesTheAnswerWarnsTheAuthor() {
+    playToTheAnswer(/* hasEditor= */ false);
+    choose(Rule.PN);
+
+    author.act(author.offer("change.keep").orElseThrow());
+
+    author.lab.until(() -> !author.editor.text().warnings().isWaiting());
+    assertThat(author.model.notices().shown())
+        .singleElement()
+        .extracting(Notice::text)
+        .asString()
+        .contains("‘2’", "3");
   }
 
   @Test
