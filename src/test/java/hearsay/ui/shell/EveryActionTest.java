@@ -67,6 +67,8 @@ class EveryActionTest {
       lab.run(lab.viewModel().gate().confirmation()::dismiss);
       lab.run(lab.viewModel().timeline()::backToLive);
       lab.run(lab.viewModel().comparison()::end);
+      // An open editor replays its steps before a change, and the prepared partition is no step.
+      lab.run(lab.viewModel().editor()::forgetEdits);
       if (isReplaced || isChanged(cluster)) {
         cluster = prepare();
       }

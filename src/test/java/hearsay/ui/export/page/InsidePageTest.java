@@ -216,7 +216,7 @@ class InsidePageTest {
 
   @Test
   void aPhoneShowsTheBytesPeersTimerAndLogBesideALongAnswer() throws Exception {
-    browser.resize(390, 610);
+    browser.resize(390, 585);
     var why = " | " + "This explanation takes a few lines. ".repeat(3) + "\n";
     var question = "ask: What is sent?\nwrong: Nothing" + why + "right: The state" + why;
     var words = "say: " + "These words take a few lines. ".repeat(3);
