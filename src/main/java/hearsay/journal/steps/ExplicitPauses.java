@@ -16,9 +16,6 @@ import java.util.List;
 /// messages, and each request that has timed out by itself into a `timeout`. A pause that has held
 /// nothing is left out, and so is a single step of time.
 public final class ExplicitPauses {
-  /// Steps add single nanoseconds to a clock that stands still.
-  private static final long SAME_TIME_NANOS = 1_000;
-
   private final Journal journal;
   private final List<TakenStep> all = new ArrayList<>();
   private ClusterSnapshot moment = ClusterSnapshot.EMPTY;
@@ -117,6 +114,6 @@ public final class ExplicitPauses {
   /// Whether time runs again only with the step at `begin`, as it does for a story's early step.
   private boolean releasesStep(JournalEntry change, long begin) {
     return change.event() instanceof JournalEvent.Resumed
-        && journal.entry(begin).atNanos() - change.atNanos() < SAME_TIME_NANOS;
+        && journal.entry(begin).atNanos() == change.atNanos();
   }
 }

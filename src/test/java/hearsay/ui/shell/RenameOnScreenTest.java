@@ -34,7 +34,7 @@ class RenameOnScreenTest {
     type("west1");
     lab.robot().type(KeyCode.LEFT).write(" ").type(KeyCode.ENTER);
 
-    lab.until(() -> lab.text("#name-n2").equals("west_1"));
+    lab.until(() -> lab.text("#name-n2").equals("west 1"));
     assertThat(lab.text("#name-n1")).isEqualTo("n1");
     assertThat(lab.values()).containsOnly(0L);
   }

@@ -12,6 +12,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.waiting.MessageMenu;
@@ -250,7 +251,9 @@ class SelectionOnScreenTest {
 
   private double fraction(InFlightMessage flight) {
     var now = lab.viewModel().cluster().clock().nowNanos();
-    return (double) (now - flight.sentAtNanos()) / (flight.dueNanos() - flight.sentAtNanos());
+    double lead = FlightTable.leads(lab.viewModel().landings()).getOrDefault(flight.frame(), 0.0);
+    return lead
+        + (1 - lead) * (now - flight.sentAtNanos()) / (flight.dueNanos() - flight.sentAtNanos());
   }
 
   private Point2D place(InFlightMessage flight) {

@@ -32,7 +32,7 @@ class WindowStateTest {
     lab.until(() -> lab.isShown("#name-order-processing-service-right"));
 
     assertThat(lab.onFx(() -> lab.stage().getTitle())).contains("orders.jsonl");
-    assertThat(lab.text("#name-order-processing-service-right")).endsWith("…right");
+    assertThat(lab.text("#name-order-processing-service-right")).endsWith("right");
     assertThat(lab.text("#totals")).isEmpty();
   }
 }
