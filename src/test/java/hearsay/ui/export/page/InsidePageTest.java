@@ -216,7 +216,6 @@ class InsidePageTest {
 
   @Test
   void aPhoneShowsTheBytesPeersTimerAndLogBesideALongAnswer() throws Exception {
-    browser.resize(390, 585);
     var why = " | " + "This explanation takes a few lines. ".repeat(3) + "\n";
     var question = "ask: What is sent?\nwrong: Nothing" + why + "right: The state" + why;
     var words = "say: " + "These words take a few lines. ".repeat(3);
@@ -224,6 +223,7 @@ class InsidePageTest {
 
     assertThatEveryPressFitsAndIsLegible();
 
+    browser.resize(390, 585);
     browser.value("goTo(presses.length - 1)");
     assertThat(browser.value("layout.area === scene.insides[2]")).isEqualTo("true");
     assertThat(browser.value(BYTES)).isEqualTo("02 00 00 00 02 00 00 00 00 00 00 00 02");
