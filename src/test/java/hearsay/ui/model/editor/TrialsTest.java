@@ -87,9 +87,11 @@ class TrialsTest {
   @Test
   void offersOutlastTheMergeThatTheTrialEndsIn() {
     author.act(() -> author.model.pace().change(Pace.LECTURE_HOP_NANOS));
-    playToTheAnswer(/* hasEditor= */ true);
+    author.play("rule versioned; nodes 2; manual off; isolate n1; n1+2; pause; heal all; say: So.");
+    IntStream.range(0, 3).forEach(_ -> author.next());
 
     choose(Rule.PN);
+    author.model.pace().togglePause();
     IntStream.range(0, 40).forEach(_ -> ClickedDemo.idle(author, 0.25));
 
     assertThat(author.offer("change.keep")).isPresent();
