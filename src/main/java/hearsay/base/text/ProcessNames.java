@@ -88,7 +88,8 @@ public record ProcessNames(List<String> list) {
   }
 
   /// Turns the displayed names in a typed text back into words: "crash New York" becomes `crash
-  /// New_York`. Words that all name nodes of their own stay apart.
+  /// New_York`. Words that all name nodes of their own stay apart, and so do those in `clock P 1 s
+  /// fast`.
   public String joined(String text) {
     var names =
         list.stream()
@@ -100,7 +101,8 @@ public record ProcessNames(List<String> list) {
             .collect(Collectors.joining("|"));
     return names.isEmpty()
         ? text
-        : Pattern.compile("(?iU)(?<![\\w=])(?:" + names + ")(?!\\w)")
+        : Pattern.compile(
+                "(?iU)(?<![\\w=])(?:" + names + ")(?!\\w|\\h++\\p{L}++\\h++(?:fast|slow)\\b)")
             .matcher(text)
             .replaceAll(it -> it.group().replaceAll("\\h+", "_"));
   }

@@ -35,6 +35,12 @@ class ProcessNamesTest {
   }
 
   @Test
+  void offsetOfAClockIsNotJoinedToItsNode() {
+    assertThat(new ProcessNames(List.of("P", "P_1")).joined("clock P 1 s fast"))
+        .isEqualTo("clock P 1 s fast");
+  }
+
+  @Test
   void theUsersOwnWordsStayHoweverOftenATextIsRenamed() {
     assertThat(NAMES.in(() -> "n2, " + NAMES.in(() -> "n1: " + verbatim("{n1: 2}"))))
         .isEqualTo("Q, P: {n1: 2}");
