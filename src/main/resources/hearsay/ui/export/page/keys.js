@@ -60,8 +60,8 @@ function scrollByKey({ key, target }) {
 // Whether the control that has the focus needs a key. None needs Page Down or Page Up, and a choice
 // that is picked or locked does not need Space.
 function isOwnKey({ key, target }) {
-  if (target.matches('button'))
-    return key === ' ' && !target.matches('#choices :is([aria-pressed=true], [aria-disabled=true])');
+  const isLocked = target.matches('#choices :is([aria-pressed=true], [aria-disabled=true])');
+  if (target.matches('button')) return key === ' ' && !isLocked;
   if (target.matches('select')) return /^(ArrowUp|ArrowDown|Home|End)$/.test(key);
   return target === diagram && key.startsWith('Arrow') && diagram.childElementCount > 1;
 }

@@ -56,8 +56,8 @@ function routeOf(from, to) {
   return { length, at, steps: bend ? BENT_STEPS : 1 };
 }
 
-// The messages that still move or have just been lost, if they were sent from the time `since` on or
-// a pause has held them.
+// The messages that still move or have just been lost, if they were sent from the time `since` on
+// or a pause has held them.
 function movingAt(time, since) {
   const now = along(scene.clock, time),
     moving = [];
