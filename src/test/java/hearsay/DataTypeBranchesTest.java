@@ -53,8 +53,9 @@ class DataTypeBranchesTest {
   /// switch chooses it or because its feature refuses them before it starts.
   private static final List<String> SINGLE_TYPE =
       List.of(
-          "engine/crdt/", "journal/snapshot/LostUpdates.java",
-          "journal/verdict/VersionedConvergenceCheck.java", "verify/simulation/Network.java");
+          "engine/crdt/",
+          "journal/snapshot/LostUpdates.java",
+          "journal/verdict/VersionedConvergenceCheck.java");
 
   private static final List<String> branches = new ArrayList<>();
   private static final List<String> askingForOperations = new ArrayList<>();

@@ -172,7 +172,7 @@ public final class Legend extends Pane {
       case BEHIND -> type == null ? null : new Item("behind", "");
       case CUT -> new Item("cut", "×");
       case LOST -> new Item("lost", "");
-      case REPLY -> type == DataType.PN ? new Item("reply", "✓") : null;
+      case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
       case REDUNDANT -> new Item("old", "");
     };
   }
@@ -259,5 +259,12 @@ public final class Legend extends Pane {
       x += width;
       item.setVisible(x <= getWidth());
     }
+  }
+
+  private static boolean hasDigests(DataType type) {
+    return switch (type) {
+      case PN -> true;
+      case VERSIONED, CART, CUSTOM_COUNTER -> false;
+    };
   }
 }

@@ -213,9 +213,13 @@ public final class CartNarrator implements DataNarrator {
 
   private Optional<Claim> merge(Arrival arrival) {
     var reasons =
-        arrival.message() instanceof Message.Whole whole && whole.state() instanceof CartState cart
-            ? CartMerge.reasons(now, arrival.delivery(), cart)
-            : List.<CartReason>of();
+        Optional.of(arrival.message())
+            .flatMap(it ->
+                it instanceof Message.Whole whole
+                    ? ExpectedCart.cartOf(whole.state())
+                    : Optional.empty())
+            .map(cart -> CartMerge.reasons(now, arrival.delivery(), cart))
+            .orElse(List.of());
     if (reasons.isEmpty()) {
       return Optional.empty();
     }
