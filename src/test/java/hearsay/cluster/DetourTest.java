@@ -18,8 +18,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The broadcast tree goes around one fault without waiting for anti-entropy. Time is virtual.
 @Tag("long")
@@ -145,20 +147,75 @@ class DetourTest {
 
   @ParameterizedTest
   @EnumSource(Topology.class)
-  void aPartitionCostsAboutOneGraftPerNodeAndThenNoMore(Topology topology) throws IOException {
+  void theGraftsOfAPartitionComeToAnEnd(Topology topology) throws IOException {
     int nodes = 30;
     start(1, nodes, topology);
     click("n1");
     pass(100);
+    cluster.linkEditor().partition(List.of(Set.copyOf(cluster.nodes().subList(0, nodes / 2))));
+    pass(nodes);
     long begin = cluster.journal().end();
 
-    cluster.linkEditor().partition(List.of(Set.copyOf(cluster.nodes().subList(0, nodes / 2))));
     pass(100);
 
     assertThat(cluster.journal().read(begin, Integer.MAX_VALUE))
         .filteredOn(it ->
             it.event() instanceof JournalEvent.FrameSent sent
                 && sent.message().kind() == MessageKind.GRAFT)
-        .hasSizeLessThanOrEqualTo(nodes);
+        .isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, RING, 2", "5, LINE, 3", "5, STAR, 2", "40, STAR, 2", "40, GRID, 10"})
+  void anUpdateTakesTheShortestPathsOfANewTopology(int nodes, Topology sparse, int hops)
+      throws IOException {
+    start(1, nodes, Topology.MESH);
+    click("n2");
+    pass(20);
+    cluster.setTopology(sparse);
+    pass(20);
+
+    click("n2");
+    pass(hops + 0.5);
+
+    assertEverybodyHasTheUpdatesOf("n2");
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void anUpdateGoesAlongTheChainThatManyCutsLeave(long seed) throws IOException {
+    start(seed, 5, Topology.MESH);
+    for (var node : List.of("n1", "n4", "n5")) {
+      click(node);
+      linger();
+    }
+    for (var link : List.of("12", "14", "15", "23", "25", "34")) {
+      cut("n" + link.charAt(0), "n" + link.charAt(1));
+      linger();
+    }
+
+    click("n1");
+    pass(2 * 4 + 3);
+
+    assertEverybodyHasTheUpdatesOf("n1");
+  }
+
+  /// The split comes before the first greetings have arrived.
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3, 4, 5})
+  void anUpdateCrossesTheOnlyHealedLinkOfASplitCrowd(long seed) throws IOException {
+    host = new MemoryHost(seed);
+    var settings = ClusterSettings.of(50).withHopNanos(HOP_NANOS);
+    cluster = Cluster.start(settings.withSeed(seed).withHost(host));
+    pass(0.5);
+    cluster.linkEditor().partition(List.of(Set.copyOf(cluster.nodes().subList(0, 25))));
+    pass(2);
+    cluster.linkEditor().heal(Set.of(new Link("n7", "n40"), new Link("n40", "n7")));
+    pass(2);
+
+    click("n20");
+    pass(11);
+
+    assertEverybodyHasTheUpdatesOf("n20");
   }
 }

@@ -162,15 +162,7 @@ public final class LinkControl implements LinkTable {
         .filter(isUnknown.negate())
         .collect(groupingBy(Link::from, LinkedHashMap::new, mapping(Link::to, toList())))
         .forEach((node, peers) -> offer(node, new Event.PeersLearned(addresses(peers))));
-    (unlinksRemainingNodes(removed, next) ? next : added).forEach(this::notifyOpened);
-  }
-
-  /// Returns whether a removed link joined two nodes that are still in the cluster. Removing a link
-  /// between remaining nodes may split the broadcast tree, which must then be rebuilt.
-  private static boolean unlinksRemainingNodes(Collection<Link> removed, Set<Link> next) {
-    var staying = next.stream().map(Link::from).collect(toSet());
-    return removed.stream()
-        .anyMatch(link -> staying.contains(link.from()) && staying.contains(link.to()));
+    added.forEach(this::notifyOpened);
   }
 
   /// Reinstalls the link faults on the transport of a restarting node.

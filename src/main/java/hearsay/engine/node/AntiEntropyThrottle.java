@@ -80,11 +80,6 @@ final class AntiEntropyThrottle {
     exchanges.put(peer, nowNanos);
   }
 
-  /// Whether the state has changed since the last exchange with the peer, or there was none.
-  boolean hasChangedSinceExchange(Peer peer) {
-    return lastChangeNanos >= exchanges.getOrDefault(peer, Peer.NEVER);
-  }
-
   /// Returns whether this node may reply to a mismatching digest with its own digest, which prompts
   /// the peer to send its state. The replies are rate-limited to prevent an endless exchange.
   boolean mayReplyWithDigest(Peer peer, long nowNanos) {

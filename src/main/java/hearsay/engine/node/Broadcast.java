@@ -4,50 +4,162 @@ import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Peer;
-import hearsay.engine.node.peer.PeerTable;
 import hearsay.engine.protocol.Message;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Best-effort push of deltas to reachable peers. [BroadcastTree] selects the recipients and
-/// [Coalescer] batches the sends. Anti-entropy repairs any loss.
+/// Pushes deltas along one broadcast tree per replica ID, over the links of the [Overlay]. If no
+/// message is lost, an update reaches every node that these links connect to its author.
+///
+/// The trees are pruned as in Plumtree (Leitão, Pereira, Rodrigues: Epidemic Broadcast Trees, 2007,
+/// section 3). There is no lazy push; a tree that changes falls back to flooding instead:
+///
+/// 1. An *orphan*, a node without a parent, adopts the first neighbour that pushes it a new update,
+///    and forwards that update to all the others.
+/// 2. A node with a parent prunes every other neighbour that sends it a duplicate.
+/// 3. A node that gives up its parent grafts all its other neighbours. Its children then give up
+///    theirs, and every neighbour that had been pruned sends its entry and pushes again.
+/// 4. A connection that ends counts as a graft of all trees.
+///
+/// An orphan follows each delta with a graft, so nobody keeps it as a parent. Once the grafts have
+/// arrived, each chain of parents thus ends at the author, and no link to an orphan is pruned.
+///
+/// In a burst of new replica IDs ([NewActorBurstDetector]), flooding would mostly send duplicates,
+/// and pruning would shape the trees by momentary queue lengths. New trees then start with only
+/// `fanout` links and keep their shape, and anti-entropy serves the nodes that they miss.
 final class Broadcast {
-  private static final Message.Delta NOTHING = new Message.Delta(PnCounter.empty());
+  /// A node with more trees than this gives them all up, and builds them again on demand.
+  static final int MAX_TREES = 4_096;
 
-  private final PeerTable peers;
-  private final PeerView view;
+  private final Overlay overlay;
   private final Outbox outbox;
-  private final BroadcastTree tree;
+  private final Incarnation self;
+  private final BroadcastTree tree = new BroadcastTree();
+  private final NewActorBurstDetector burst = new NewActorBurstDetector();
   private final Coalescer coalescer = new Coalescer();
 
-  Broadcast(PeerTable peers, PeerView view, Outbox outbox, int fanout) {
-    this.peers = peers;
-    this.view = view;
+  Broadcast(Overlay overlay, Outbox outbox, Incarnation self) {
+    this.overlay = overlay;
     this.outbox = outbox;
-    this.tree = new BroadcastTree(view, fanout);
+    this.self = self;
   }
 
-  /// Queues each replica's entry for this node's children in that replica's broadcast tree.
-  ///
-  /// @param source the peer that sent the update, which is skipped; null for a local update
-  void spread(List<ActorId> actors, @Nullable Peer source, long nowNanos) {
-    tree.begin(actors, nowNanos);
-    for (var actor : actors) {
-      for (var peer : tree.eager(actor)) {
-        if (peer != source) {
-          coalescer.add(peer, actor, nowNanos);
-        }
+  void onOwnUpdate(long nowNanos) {
+    var own = List.of(self.actor());
+    begin(own, nowNanos);
+    forward(own, null, nowNanos);
+  }
+
+  /// Handles a delta that had newer entries for `news`, and nothing new for `duplicates`.
+  void onDelta(List<ActorId> news, List<ActorId> duplicates, Peer from, long nowNanos) {
+    if (!overlay.accept(from)) {
+      onRepair(news, from, nowNanos);
+      return;
+    }
+    begin(news, nowNanos);
+    var first = new ArrayList<>(news);
+    first.addAll(tree.setHeld(duplicates, false));
+    boolean isCalm = !burst.isActive(nowNanos);
+    if (isCalm) { // a new link may have made a shorter path
+      leaveParents(filter(news, it -> hasOtherParent(it, from) && !tree.isSlower(it, from)));
+    }
+    var adopted = tree.adopt(filter(first, this::isOrphan), from);
+    if (isCalm && !adopted.isEmpty()) {
+      overlay.neighbours().forEach(peer -> setPruned(adopted, peer, false));
+    }
+    forward(first, from, nowNanos);
+    var redundant = filter(duplicates, it -> it.equals(self.actor()) || hasOtherParent(it, from));
+    tree.setSlower(redundant, from, true);
+    if (isCalm && !redundant.isEmpty()) {
+      outbox.send(from.address(), new Message.Prune(redundant));
+    }
+  }
+
+  /// Forwards entries that have come by another way than the trees. In case a lost message has
+  /// broken a tree, their sender gets a chance to become the parent.
+  void onRepair(List<ActorId> news, Peer from, long nowNanos) {
+    begin(news, nowNanos);
+    if (overlay.neighbours().contains(from)) {
+      tree.setSlower(news, from, false);
+      graft(news, from);
+    }
+    forward(news, from, nowNanos);
+  }
+
+  /// Forwards entries that a quorum request has brought ahead of their deltas. An orphan waits for
+  /// the delta, because it would otherwise never get a new update from which to choose a parent.
+  void onQuorumNews(List<ActorId> news, Peer from, long nowNanos) {
+    begin(news, nowNanos);
+    var _ = tree.setHeld(filter(news, this::isOrphan), true);
+    forward(filter(news, it -> !isOrphan(it)), from, nowNanos);
+  }
+
+  void onPrune(List<ActorId> actors, Peer from) {
+    if (overlay.neighbours().contains(from)) {
+      setPruned(actors, from, true);
+    }
+  }
+
+  /// Resumes pushing to the peer, and sends it the entries that it may have missed. A
+  /// self-announced peer gets none, because its address may be spoofed.
+  void onGraft(List<ActorId> actors, Peer from, PnCounter state) {
+    if (overlay.accept(from)) {
+      var resumed = resume(actors, from);
+      if (!resumed.isEmpty() && from.isKnown()) {
+        new DeltaSender(state).accept(from, resumed);
       }
     }
   }
 
-  /// Records that `peer` was the first to deliver these replicas' updates. Must not be called for
-  /// an anti-entropy message, because its sender does not necessarily push deltas to this node.
-  void onFirstDelivery(List<ActorId> actors, Peer peer, long nowNanos) {
-    actors.forEach(actor -> tree.onFirstDelivery(actor, peer, nowNanos));
+  /// Forgets what the peer has asked for and promised, because it may have lost its state or be
+  /// unable to send a graft.
+  void incomingEnded(Peer peer) {
+    if (overlay.neighbours().contains(peer)) {
+      var _ = resume(tree.actors(), peer);
+    } else {
+      peerSilent(peer);
+    }
+    overlay.incomingEnded(peer);
+  }
+
+  private List<ActorId> resume(List<ActorId> actors, Peer peer) {
+    leaveParents(filter(actors, it -> tree.parent(it) == peer));
+    tree.setSlower(actors, peer, false);
+    return setPruned(actors, peer, false);
+  }
+
+  /// Pushes every tree to a neighbour whose link has just opened.
+  void peerUp(Peer peer) {
+    if (overlay.neighbours().contains(peer)) {
+      setPruned(tree.actors(), peer, false);
+    } else if (overlay.includes(peer)) {
+      publish(tree.actors(), peer, true);
+    }
+    overlay.peersChanged();
+  }
+
+  void peerUnreachable(Peer peer) {
+    coalescer.dropAll(peer);
+    if (overlay.neighbours().contains(peer)) {
+      publish(tree.eager(tree.actors(), peer), peer, false);
+    }
+    tree.forget(peer);
+    overlay.peerUnreachable(peer);
+  }
+
+  void peerSilent(Peer peer) {
+    leaveParents(filter(tree.actors(), it -> tree.parent(it) == peer));
+    overlay.peersChanged();
+  }
+
+  /// Discards all trees without a message, which is safe if every node does so.
+  void clear() {
+    var actors = tree.actors();
+    overlay.neighbours().forEach(peer -> setPruned(actors, peer, false));
+    tree.clear();
   }
 
   /// Cancels the queued updates that the peer already has, according to the `entries` it sent.
@@ -67,101 +179,86 @@ final class Broadcast {
     return coalescer.nextDueNanos();
   }
 
-  /// Asks a peer that sent duplicate updates to stop pushing them. This node keeps pushing updates
-  /// to the peer, which may have no other source. Only peers in the peer table are asked to stop.
-  ///
-  /// @param own this node's replica ID; received updates with this ID are always duplicates
-  void onDuplicates(List<ActorId> actors, ActorId own, Peer peer, long nowNanos) {
-    if (peers.find(peer.address()) != peer) {
+  private void begin(List<ActorId> actors, long nowNanos) {
+    var fresh = tree.begin(actors);
+    if (!fresh.isEmpty() && tree.size() > MAX_TREES) {
+      leaveParents(filter(tree.actors(), it -> tree.parent(it) != null));
+      clear();
+      fresh = tree.begin(actors);
+    }
+    fresh.forEach(_ -> burst.add(nowNanos));
+    if (!fresh.isEmpty() && burst.isActive(nowNanos)) {
+      var few = overlay.fewNeighbours();
+      for (var peer : overlay.neighbours()) {
+        var _ = tree.setPruned(fresh, peer, !few.contains(peer));
+      }
+    }
+  }
+
+  /// Queues the entries for every neighbour that has not pruned them, except `source`. A parent is
+  /// never pushed to, so it needs no graft; what it misses for that reason counts as pruned.
+  private void forward(List<ActorId> actors, @Nullable Peer source, long nowNanos) {
+    if (actors.isEmpty()) {
       return;
     }
-    var redundant =
-        actors.stream()
-            .filter(actor -> actor.equals(own) || tree.onDuplicate(actor, peer, nowNanos))
-            .toList();
-    if (!redundant.isEmpty()) {
-      outbox.send(peer.address(), new Message.Prune(redundant));
+    for (var peer : overlay.neighbours()) {
+      if (peer != source) {
+        for (var actor : tree.eager(actors, peer)) {
+          if (tree.parent(actor) == peer) {
+            var _ = tree.setPruned(List.of(actor), peer, true);
+          } else {
+            coalescer.add(peer, actor, nowNanos);
+          }
+        }
+      }
     }
   }
 
-  void prune(List<ActorId> actors, Peer peer) {
-    publishTreeChange(
-        peer, actors.stream().filter(actor -> tree.prune(actor, peer)).toList(), false);
-  }
-
-  /// Starts pushing the replicas' updates to the peer, and returns those for which that is new.
-  List<ActorId> graft(List<ActorId> actors, Peer peer) {
-    var linked = actors.stream().filter(actor -> tree.graft(actor, peer)).toList();
-    publishTreeChange(peer, linked, true);
-    return linked;
-  }
-
-  /// Grants a peer's graft, like [#graft]. A parent that asks its own child has lost its source, so
-  /// this node looks for another. In a ring, that reverses the links behind a cut.
-  List<ActorId> onGraft(List<ActorId> actors, Peer peer) {
-    var linked = graft(actors, peer);
-    findParents(actors.stream().filter(actor -> tree.orphan(actor, peer)).toList(), peer);
-    return linked;
-  }
-
-  /// Asks the peer to push the given replicas' updates to this node.
-  void sendGraft(List<ActorId> actors, Peer peer) {
-    actors.forEach(actor -> tree.onGraftSent(actor, peer));
-    outbox.send(peer.address(), new Message.Graft(actors));
-  }
-
-  void peerUp(Peer peer) {
-    publishTreeChange(peer, tree.join(peer), true);
-  }
-
-  void peerUnreachable(Peer peer) {
-    coalescer.dropAll(peer);
-    publishTreeChange(peer, tree.leave(peer), false);
-  }
-
-  /// Replaces the peer wherever it is this node's parent, so that updates bypass a cut link or a
-  /// crashed node before the next anti-entropy round.
-  void replaceParent(Peer lost) {
-    findParents(tree.orphan(lost), lost);
-  }
-
-  /// Sends one graft for each tree, to a member of the view. A child gets its updates from this
-  /// node, so it is asked only if there is nobody else.
-  private void findParents(List<ActorId> orphans, Peer lost) {
-    if (orphans.isEmpty()) {
-      return;
+  private void leaveParents(List<ActorId> actors) {
+    if (!actors.isEmpty()) {
+      overlay.neighbours().forEach(to -> graft(filter(actors, it -> tree.parent(it) != to), to));
+      tree.orphan(actors);
     }
-    var members = view.members();
-    var candidates =
-        peers.sample(
-            PeerTable.MAX_PEERS, peer -> peer != lost && peer.isActive() && members.contains(peer));
-    if (candidates.isEmpty()) {
-      return;
-    }
-    var byParent = new LinkedHashMap<Peer, List<ActorId>>();
-    for (var actor : orphans) {
-      var children = tree.eager(actor);
-      var parent =
-          candidates.stream()
-              .filter(peer -> !children.contains(peer))
-              .findFirst()
-              .orElse(candidates.getFirst());
-      byParent.computeIfAbsent(parent, _ -> new ArrayList<>()).add(actor);
-    }
-    byParent.forEach((parent, actors) -> sendGraft(actors, parent));
   }
 
-  private void publishTreeChange(Peer peer, List<ActorId> actors, boolean isEager) {
+  private void graft(List<ActorId> actors, Peer peer) {
+    if (!actors.isEmpty()) {
+      outbox.send(peer.address(), new Message.Graft(actors));
+    }
+  }
+
+  private boolean isOrphan(ActorId actor) {
+    return tree.parent(actor) == null && !actor.equals(self.actor());
+  }
+
+  private boolean hasOtherParent(ActorId actor, Peer peer) {
+    var parent = tree.parent(actor);
+    return parent != null && parent != peer;
+  }
+
+  private List<ActorId> setPruned(List<ActorId> actors, Peer peer, boolean isPruned) {
+    var changed = tree.setPruned(actors, peer, isPruned);
+    publish(changed, peer, !isPruned);
+    return changed;
+  }
+
+  private void publish(List<ActorId> actors, Peer peer, boolean isEager) {
     if (!actors.isEmpty()) {
       outbox.publish(new NodeObservation.TreeChanged(peer.address(), actors, isEager));
     }
+  }
+
+  private static List<ActorId> filter(List<ActorId> actors, Predicate<ActorId> holds) {
+    var found = new ArrayList<>(actors);
+    found.removeIf(holds.negate());
+    return found;
   }
 
   /// A sender that reuses a delta when consecutive recipients need the same counter entries.
   private final class DeltaSender implements BiConsumer<Peer, List<ActorId>> {
     private final PnCounter state;
     private List<ActorId> lastActors = List.of();
-    private Message.Delta lastDelta = NOTHING;
+    private @Nullable Message lastDelta;
 
     DeltaSender(PnCounter state) {
       this.state = state;
@@ -169,11 +266,12 @@ final class Broadcast {
 
     @Override
     public void accept(Peer peer, List<ActorId> actors) {
-      if (!actors.equals(lastActors)) {
+      if (lastDelta == null || !actors.equals(lastActors)) {
         lastActors = actors;
         lastDelta = new Message.Delta(state.only(actors));
       }
       outbox.send(peer.address(), lastDelta);
+      graft(filter(actors, Broadcast.this::isOrphan), peer);
     }
   }
 }

@@ -103,8 +103,8 @@ public sealed interface Event {
   /// address.
   record ConnectionLost(PeerAddress peer) implements Event {}
 
-  /// A connection on which the peer was sending has ended. The peer may be down or cut off, or may
-  /// only have closed an idle connection, so this is no reason to suspect it.
+  /// A connection on which the peer was sending has ended, or a cut has closed the one to the peer.
+  /// The peer may only have closed an idle connection, so this is no reason to suspect it.
   record IncomingEnded(PeerAddress peer) implements Event {}
 
   /// A link was healed, or it reconnected after a failure. This event triggers anti-entropy and

@@ -87,6 +87,7 @@ public final class NodeCore {
     if (!isQuiet() || !startsOwnWork(event)) {
       dispatch(event, nowNanos);
     }
+    replication.finishStep();
     quorums.finishStep(nowNanos);
     return outbox.drain();
   }
@@ -190,6 +191,9 @@ public final class NodeCore {
   }
 
   private void onModeChanged(long nowNanos) {
+    if (outbox.isQuiet() && !isQuiet()) {
+      replication.gossipResumed();
+    }
     outbox.setQuiet(isQuiet());
     quorums.setTimeStopped(isQuiet(), nowNanos);
     // A quiet node answers no probe, so silence proves nothing.
@@ -404,13 +408,14 @@ public final class NodeCore {
     replication.peerUnreachable(peer);
     replication.peerSilent(peer);
     replication.peerForgotten(peer);
-    replaceInView(peer);
+    view.drop(peer);
     outbox.publish(new NodeObservation.PeerRemoved(peer.address()));
   }
 
   private void onLinkOpened(Peer peer, long nowNanos) {
-    revive(peer, Detail.of("peer.opened"), nowNanos);
+    markActive(peer, Detail.of("peer.opened"));
     offerToView(peer);
+    replication.linkOpened(peer, nowNanos);
     round.resetBackoff(nowNanos);
     if (view.contains(peer)) {
       startAntiEntropy(peer, nowNanos);
@@ -421,8 +426,7 @@ public final class NodeCore {
   /// broadcast trees, because restoring pruned links would add load to an already slow cluster.
   private void revive(Peer peer, Detail reason, long nowNanos) {
     boolean wasOnlySilent = peer.isReachable && view.contains(peer);
-    if (detector.revive(peer)) {
-      outbox.publish(new NodeObservation.PeerChanged(peer.address(), peer.state, reason));
+    if (markActive(peer, reason)) {
       if (!wasOnlySilent) {
         offerToView(peer);
       }
@@ -430,28 +434,24 @@ public final class NodeCore {
     }
   }
 
-  private void offerToView(Peer peer) {
-    if (view.offer(peer)) {
-      replication.peerUp(peer);
+  /// Returns whether the peer was inactive.
+  private boolean markActive(Peer peer, Detail reason) {
+    boolean isRevived = detector.revive(peer);
+    if (isRevived) {
+      outbox.publish(new NodeObservation.PeerChanged(peer.address(), peer.state, reason));
     }
+    return isRevived;
   }
 
-  private @Nullable Peer replaceInView(Peer peer) {
-    var substitute = view.replace(peer);
-    if (substitute != null) {
-      replication.peerUp(substitute);
-    }
-    return substitute;
+  private void offerToView(Peer peer) {
+    view.offer(peer);
+    replication.peerUp(peer);
   }
 
   private void onUnreachable(Peer peer, Detail reason, long nowNanos) {
     if (peers.markUnreachable(peer)) {
       replication.peerUnreachable(peer);
-      var substitute = replaceInView(peer);
-      if (substitute != null) {
-        // The substitute must receive and forward the updates meant for the unreachable peer.
-        startAntiEntropy(substitute, nowNanos);
-      }
+      view.drop(peer);
     }
     recordFailure(peer, reason, nowNanos);
   }
@@ -471,7 +471,7 @@ public final class NodeCore {
       if (!peer.isKnown() && peers.markUnreachable(peer)) {
         replication.peerUnreachable(peer);
       }
-      replaceInView(peer);
+      view.drop(peer);
     }
   }
 

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param address the listen address, which identifies the node to its peers
 /// @param syncIntervalNanos time between anti-entropy rounds before backoff, at least 1 ms
-/// @param fanout initial number of links in a broadcast tree when there are more than [#FEW_PEERS]
-///   peers or [#MAX_FLOODS] new replica IDs
+/// @param fanout the number of peers to which a node floods an update: on average if it has more
+///   than [#FEW_PEERS] peers, and at most in a burst of [#MAX_FLOODS] new replica IDs
 /// @param maxSyncPeers number of random peers contacted per round, plus one if all are suspected
 /// @param custom the code of a [custom][Rule#isCustom] rule, and null for a built-in one
 public record NodeSettings(
@@ -33,7 +33,7 @@ public record NodeSettings(
   public static final int DEFAULT_FANOUT = 3;
   public static final int DEFAULT_MAX_SYNC_PEERS = 2;
 
-  /// A higher fan-out acts as this one, because a tree's first links come from a sample of peers.
+  /// A higher fan-out acts as this one, because a node picks its neighbours from a sample of peers.
   public static final int MAX_EFFECTIVE_FANOUT = PeerSample.SIZE;
 
   /// A node gossips with every reachable peer if there are at most this many.

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /// A selection of peers to gossip with. It contains all reachable peers if there are few, and a
 /// small random sample otherwise. The sample rarely changes, so connections are reused. With eight
@@ -40,7 +39,7 @@ final class PeerSample {
   }
 
   /// Whether there are so few reachable peers that the sample includes all of them.
-  boolean isComplete() {
+  private boolean isComplete() {
     return !peers.hasMoreReachableThan(NodeSettings.FEW_PEERS, areKnown);
   }
 
@@ -53,13 +52,9 @@ final class PeerSample {
     return sample;
   }
 
-  List<Peer> initialLinks(int fanout) {
-    return isComplete() ? members() : randomLinks(fanout);
-  }
-
   /// Returns up to `count` random peers. Later calls return the same peers while they are
   /// reachable.
-  List<Peer> randomLinks(int count) {
+  List<Peer> randomMembers(int count) {
     fill();
     return sample.stream().sorted(Comparator.comparingInt(Peer::rank)).limit(count).toList();
   }
@@ -68,9 +63,9 @@ final class PeerSample {
     return isComplete() ? peer.isReachable : members().contains(peer);
   }
 
-  boolean offer(Peer peer) {
+  void offer(Peer peer) {
     if (contains(peer)) {
-      return true;
+      return;
     }
     int lastRank = sample.stream().mapToInt(Peer::rank).max().orElseThrow();
     boolean isDrawn =
@@ -80,16 +75,6 @@ final class PeerSample {
       var last = sample.stream().filter(member -> member.rank() == lastRank).toList();
       sample.set(sample.indexOf(last.get(random.nextInt(last.size()))), peer);
     }
-    return isDrawn;
-  }
-
-  @Nullable Peer replace(Peer peer) {
-    if (!sample.remove(peer) || isComplete()) {
-      return null;
-    }
-    int left = sample.size();
-    fill();
-    return sample.size() > left ? sample.getLast() : null;
   }
 
   void drop(Peer peer) {

@@ -5,11 +5,10 @@ import hearsay.engine.node.peer.PeerTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
-/// The peers with which a node gossips. Configured and discovered peers form one [PeerSample].
-/// *Self-announced* peers, which are known only because they sent messages, form another. This
-/// separation prevents unknown senders from displacing cluster members.
+/// The peers with which a node runs anti-entropy. Configured and discovered peers form one
+/// [PeerSample]. *Self-announced* peers, which are known only because they sent messages, form
+/// another. This separation prevents unknown senders from displacing cluster members.
 final class PeerView {
   private final PeerSample known;
   private final PeerSample claimed;
@@ -24,37 +23,26 @@ final class PeerView {
     return joined(known.members(), claimed.members());
   }
 
-  /// Returns the peers that a new broadcast tree pushes to. Each `PeerSample` contributes all its
-  /// reachable peers if they are few, and `fanout` peers otherwise.
-  List<Peer> initialLinks(int fanout) {
-    return joined(known.initialLinks(fanout), claimed.initialLinks(fanout));
-  }
-
-  /// Returns up to `fanout` random peers from each `PeerSample`, even in a small cluster.
-  List<Peer> randomLinks(int fanout) {
-    return joined(known.randomLinks(fanout), claimed.randomLinks(fanout));
-  }
-
-  /// Returns whether all reachable peers of the same kind as `peer` are in the view.
-  boolean isComplete(Peer peer) {
-    return sampleOf(peer).isComplete();
+  /// Returns up to `count` random peers from each `PeerSample`, even in a small cluster.
+  List<Peer> randomMembers(int count) {
+    return joined(known.randomMembers(count), claimed.randomMembers(count));
   }
 
   boolean contains(Peer peer) {
     return sampleOf(peer).contains(peer);
   }
 
-  /// Offers a newly reachable peer to the view, and returns whether the peer is now a member.
-  boolean offer(Peer peer) {
+  /// Offers a newly reachable peer to the view, which may take it.
+  void offer(Peer peer) {
     if (peer.isKnown()) {
       claimed.drop(peer); // its provenance may have changed
     }
-    return sampleOf(peer).offer(peer);
+    sampleOf(peer).offer(peer);
   }
 
-  /// Removes the peer and returns its replacement, or null if none is needed or available.
-  @Nullable Peer replace(Peer peer) {
-    return sampleOf(peer).replace(peer);
+  /// Removes the peer. Another takes its place when the view is next used.
+  void drop(Peer peer) {
+    sampleOf(peer).drop(peer);
   }
 
   private PeerSample sampleOf(Peer peer) {

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Replication of the PN-counter. Deltas are pushed along broadcast trees, and anti-entropy repairs
-/// any that were missed. Every newly merged entry is forwarded.
+/// Replication of the PN-counter. [Broadcast] pushes deltas, and anti-entropy repairs any that were
+/// lost. Every newly merged entry is forwarded.
 ///
 /// An anti-entropy exchange starts when node A sends node B a *digest*:
 ///
@@ -34,6 +34,7 @@ final class PnReplication implements Replication {
   private final PeerView view;
   private final AntiEntropyRound round;
   private final Outbox outbox;
+  private final Overlay overlay;
   private final Broadcast broadcast;
   private final AntiEntropyThrottle throttle;
   private final ReplyBudget replyBudget;
@@ -55,13 +56,14 @@ final class PnReplication implements Replication {
     this.view = view;
     this.round = round;
     this.outbox = outbox;
-    this.broadcast = new Broadcast(peers, view, outbox, settings.fanout());
     this.throttle = new AntiEntropyThrottle(settings.syncIntervalNanos());
     this.replyBudget = new ReplyBudget(settings.syncIntervalNanos(), random);
     this.unrepairable = new UnrepairableDiffs(settings.syncIntervalNanos());
     this.oneWayRepair = new OneWayRepair(outbox, settings.syncIntervalNanos());
     this.state = state;
     this.self = new Incarnation(settings, random, state.tally(settings.actor()));
+    this.overlay = new Overlay(settings, peers, view, outbox, random);
+    this.broadcast = new Broadcast(overlay, outbox, self);
   }
 
   @Override
@@ -84,7 +86,7 @@ final class PnReplication implements Replication {
     var before = state;
     setState(after(operation), nowNanos);
     if (!operation.isEmpty()) {
-      broadcast.spread(List.of(actor()), null, nowNanos);
+      broadcast.onOwnUpdate(nowNanos);
       broadcast.flush(state, nowNanos);
       round.resetBackoff(nowNanos);
     }
@@ -104,16 +106,18 @@ final class PnReplication implements Replication {
       case Message.Request request -> exchange(request, from, nowNanos);
       case Message.Delta(var entries) -> onDelta(entries, from, nowNanos);
       case Message.State(var entries) -> onState(entries, from, nowNanos);
-      case Message.Quorum quorum -> merge(quorum.entries(), from, nowNanos).result();
-      // Actors without an entry are ignored, so that a peer cannot create arbitrary trees.
+      case Message.Quorum quorum -> {
+        var learned = merge(quorum.entries(), nowNanos);
+        broadcast.onQuorumNews(learned.actors(), from, nowNanos);
+        broadcast.flush(state, nowNanos);
+        yield learned.result();
+      }
       case Message.Prune(var actors) -> {
-        broadcast.prune(state.known(actors), from);
+        broadcast.onPrune(actors, from);
         yield ReceiveResult.UNCHANGED;
       }
       case Message.Graft(var actors) -> {
-        if (from.isReachable && (from.isKnown() || from.wasReached || view.contains(from))) {
-          onGraft(state.known(actors), from);
-        }
+        broadcast.onGraft(actors, from, state);
         yield ReceiveResult.UNCHANGED;
       }
       case Message.OfRounds _ -> ReceiveResult.UNCHANGED;
@@ -124,7 +128,7 @@ final class PnReplication implements Replication {
 
   @Override
   public ReceiveResult mergeState(ReplicaState theirs, Peer from, long nowNanos) {
-    return merge(theirs.history(), from, nowNanos).result();
+    return merge(theirs.history(), nowNanos).result();
   }
 
   @Override
@@ -147,10 +151,15 @@ final class PnReplication implements Replication {
 
   @Override
   public void peerUp(Peer peer) {
-    if (peer.isKnown()) {
+    if (peer.isKnown() && view.contains(peer)) {
       throttle.prioritize(peer);
     }
     broadcast.peerUp(peer);
+  }
+
+  @Override
+  public void linkOpened(Peer peer, long nowNanos) {
+    overlay.linkOpened(peer, nowNanos);
   }
 
   @Override
@@ -163,20 +172,32 @@ final class PnReplication implements Replication {
   @Override
   public void peerSilent(Peer peer) {
     throttle.remove(peer);
-    broadcast.replaceParent(peer);
+    broadcast.peerSilent(peer);
   }
 
   @Override
   public void incomingEnded(Peer peer) {
-    broadcast.replaceParent(peer);
+    broadcast.incomingEnded(peer);
   }
 
   @Override
   public void peerForgotten(Peer peer) {
+    overlay.peerForgotten(peer);
     replyBudget.peerForgotten(peer);
     oneWayRepair.peerForgotten(peer);
     unrepairable.forget(peer);
     lastSynced.forget(peer);
+  }
+
+  @Override
+  public void gossipResumed() {
+    broadcast.clear();
+    overlay.greetAllAgain();
+  }
+
+  @Override
+  public void finishStep() {
+    overlay.refresh(state);
   }
 
   @Override
@@ -187,15 +208,6 @@ final class PnReplication implements Replication {
   @Override
   public long nextWakeNanos() {
     return broadcast.nextDueNanos();
-  }
-
-  /// Links the peer into the trees, and sends it the entries that it may have missed meanwhile. A
-  /// self-announced peer gets none, because its address may be spoofed.
-  private void onGraft(List<ActorId> actors, Peer from) {
-    var linked = broadcast.onGraft(actors, from);
-    if (!linked.isEmpty() && from.isKnown() && throttle.hasChangedSinceExchange(from)) {
-      outbox.send(from.address(), new Message.Delta(state.only(linked)));
-    }
   }
 
   private ReceiveResult onDigest(StateDigest theirs, Peer from, long nowNanos) {
@@ -277,55 +289,55 @@ final class PnReplication implements Replication {
   private ReceiveResult onState(PnCounter theirs, Peer from, long nowNanos) {
     var delta = lastSynced.takeDelta(from, state);
     if (delta == null) {
-      return merge(theirs, from, nowNanos).result();
+      return repair(theirs, from, nowNanos).result();
     }
     throttle.exchanged(from, nowNanos);
     return exchange(delta.deltaSince(theirs), theirs, from, nowNanos);
   }
 
-  /// Sends `reply`, merges the peer's entries and adds a broadcast link for each missed update.
-  /// Only members of the `PeerView` get new links, to bound the number of connections.
+  /// Sends `reply`, and merges the peer's entries.
   private ReceiveResult exchange(PnCounter reply, PnCounter theirs, Peer from, long nowNanos) {
     if (!reply.isEmpty()) {
       outbox.send(from.address(), new Message.State(reply));
     }
-    boolean mayGraft = view.contains(from);
-    if (mayGraft) {
-      broadcast.graft(actorsOf(reply), from);
-    }
-    var learned = merge(theirs, from, nowNanos);
-    var delta = learned.entries();
-    if (mayGraft && !delta.isEmpty()) {
-      broadcast.sendGraft(actorsOf(delta), from);
-    }
-    if (!reply.isEmpty() || !delta.isEmpty()) {
+    var learned = repair(theirs, from, nowNanos);
+    if (!reply.isEmpty() || !learned.entries().isEmpty()) {
       round.resetBackoff(nowNanos);
     }
     return learned.result();
   }
 
+  private Learned repair(PnCounter theirs, Peer from, long nowNanos) {
+    var learned = merge(theirs, nowNanos);
+    broadcast.onRepair(learned.actors(), from, nowNanos);
+    broadcast.cancelCovered(theirs, state, from);
+    broadcast.flush(state, nowNanos);
+    return learned;
+  }
+
   private ReceiveResult onDelta(PnCounter entries, Peer from, long nowNanos) {
-    var before = state;
-    var learned = merge(entries, from, nowNanos);
-    broadcast.onFirstDelivery(actorsOf(learned.entries()), from, nowNanos);
-    if (learned.entries().size() < entries.size()) {
-      var repeated = entries.actorsWhere(before, (sent, had) -> had.covers(sent));
-      broadcast.onDuplicates(repeated, actor(), from, nowNanos);
+    if (entries.isEmpty()) {
+      overlay.onOffer(from, nowNanos);
+      return ReceiveResult.UNCHANGED;
     }
+    var duplicates = entries.actorsWhere(state, (sent, had) -> had.covers(sent));
+    var learned = merge(entries, nowNanos);
+    broadcast.onDelta(learned.actors(), duplicates, from, nowNanos);
+    broadcast.cancelCovered(entries, state, from);
+    broadcast.flush(state, nowNanos);
     return learned.result();
   }
 
-  private Learned merge(PnCounter sent, Peer from, long nowNanos) {
+  private Learned merge(PnCounter sent, long nowNanos) {
     var own = state.tally(actor());
     var theirs = sent.tally(actor());
     boolean isContradicted = self.isContradicted(own, theirs);
     if (isContradicted && self.isPausing(nowNanos)) {
-      var learned =
-          mergeAndForward(ActorLimit.admitted(state, self.withoutOwn(sent)), from, nowNanos);
+      var learned = add(ActorLimit.admitted(state, self.withoutOwn(sent)), nowNanos);
       return new Learned(learned, ReceiveResult.partial(learned, Incarnation.PAUSE_REASON));
     }
     var entries = ActorLimit.admitted(state, sent);
-    var learned = mergeAndForward(entries, from, nowNanos);
+    var learned = add(entries, nowNanos);
     if (isContradicted) {
       renew(own, theirs, nowNanos);
     } else {
@@ -342,19 +354,17 @@ final class PnReplication implements Replication {
     return new Learned(learned, ReceiveResult.partial(learned, ActorLimit.REASON));
   }
 
-  private PnCounter mergeAndForward(PnCounter entries, Peer from, long nowNanos) {
+  /// Merges the entries, and returns those that were news.
+  private PnCounter add(PnCounter entries, long nowNanos) {
     var learned = entries.deltaSince(state);
     if (!learned.isEmpty()) {
       int knownActors = state.size();
       setState(state.merge(learned), nowNanos);
       if (state.size() > knownActors) {
-        // A new actor has no tree yet, so its first flood may miss some nodes.
+        // In a burst of new actors, their first floods may miss some nodes.
         round.resetBackoff(nowNanos);
       }
     }
-    broadcast.spread(actorsOf(learned), from, nowNanos);
-    broadcast.cancelCovered(entries, state, from);
-    broadcast.flush(state, nowNanos);
     return learned;
   }
 
@@ -363,7 +373,7 @@ final class PnReplication implements Replication {
     var hidden = self.renew(own, theirs, nowNanos);
     if (!hidden.equals(Tally.ZERO)) {
       setState(state.plus(actor(), hidden.increments(), hidden.decrements()), nowNanos);
-      broadcast.spread(List.of(actor()), null, nowNanos);
+      broadcast.onOwnUpdate(nowNanos);
       broadcast.flush(state, nowNanos);
     }
     outbox.publish(new NodeObservation.ActorRenewed(before, actor(), Detail.of("renewed"), hidden));
@@ -378,11 +388,11 @@ final class PnReplication implements Replication {
     return StateDigest.of(actor(), state);
   }
 
-  private static List<ActorId> actorsOf(PnCounter entries) {
-    var actors = new ArrayList<ActorId>(entries.size());
-    entries.forEach((actor, _) -> actors.add(actor));
-    return actors;
+  private record Learned(PnCounter entries, ReceiveResult result) {
+    List<ActorId> actors() {
+      var actors = new ArrayList<ActorId>(entries.size());
+      entries.forEach((actor, _) -> actors.add(actor));
+      return actors;
+    }
   }
-
-  private record Learned(PnCounter entries, ReceiveResult result) {}
 }

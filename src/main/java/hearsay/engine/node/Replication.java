@@ -64,6 +64,9 @@ sealed interface Replication
   /// Called when a peer is added or becomes reachable again.
   default void peerUp(Peer peer) {}
 
+  /// Called after `peerUp` when a link was healed or has reconnected.
+  default void linkOpened(Peer peer, long nowNanos) {}
+
   /// Called when a connection attempt fails or the peer is removed.
   default void peerUnreachable(Peer peer) {}
 
@@ -75,6 +78,12 @@ sealed interface Replication
 
   /// Called when a peer is removed, after `peerUnreachable` and `peerSilent`.
   default void peerForgotten(Peer peer) {}
+
+  /// Called when manual mode or gossip in rounds ends, in which the node has ignored its links.
+  default void gossipResumed() {}
+
+  /// Called after each event.
+  default void finishStep() {}
 
   default void tick(long nowNanos) {}
 

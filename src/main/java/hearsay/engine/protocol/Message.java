@@ -137,7 +137,8 @@ public sealed interface Message {
     }
   }
 
-  /// A request to resume pushing the given replicas' updates; the inverse of [Prune].
+  /// A request to resume pushing the given replicas' updates; the inverse of [Prune]. Any graft,
+  /// also an empty one, asks the receiver to take its sender as a neighbour.
   record Graft(List<ActorId> actors) implements Message {
     public Graft {
       actors = inOrder(actors);

@@ -60,7 +60,8 @@ class AgreementsTest {
     repairOf(theirs);
     core.step(new Event.PeerUnreachable(address(2), "the link is cut"), nowNanos);
 
-    assertThat(repairOf(theirs)).containsExactly(new Message.State(PnCounter.empty()));
+    assertThat(repairOf(theirs))
+        .containsExactly(new Message.State(PnCounter.empty()), new Message.Graft(List.of()));
   }
 
   @Test

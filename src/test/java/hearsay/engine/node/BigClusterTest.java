@@ -25,7 +25,7 @@ class BigClusterTest {
   @Test
   void aHundredNodesInAMeshAgreeWithinRoundsAndThenByATree() {
     var cluster = new SimulatedCluster(Rule.PN, 100, 1);
-    cluster.run(10 * INTERVAL);
+    cluster.run(60 * INTERVAL); // until each node has found those that started after it
 
     cluster.operate(5, 1, 0);
     boolean isFirstHeard = cluster.runUntil(cluster::isConverged, 10 * INTERVAL);
@@ -48,6 +48,7 @@ class BigClusterTest {
     var links = randomLinks(1_000, 4_000, 3);
     var cluster =
         new SimulatedCluster(Rule.PN, 1_000, 2, (a, b) -> links.contains(new Link(a, b).sorted()));
+    cluster.operate(6, 1, 0); // opens the links to nodes that started later
     cluster.run(10 * INTERVAL);
 
     cluster.operate(5, 1, 0);
@@ -158,7 +159,7 @@ class BigClusterTest {
   void everyPairMeetsInTime(long seed) {
     var cluster = new SimulatedCluster(Rule.PN, 30, seed);
 
-    cluster.run(8_000 * INTERVAL);
+    cluster.run(12_000 * INTERVAL);
 
     assertThat(cluster.spokenTo.values()).hasSize(30).allMatch(to -> to.size() == 29);
   }

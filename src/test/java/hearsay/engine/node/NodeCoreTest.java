@@ -154,7 +154,6 @@ class NodeCoreTest {
   @Test
   void aRequestIsAnsweredWithWhatItsSenderLacksAndLearntFrom() {
     core.step(new Event.Operate(1, 0), 0);
-    receive(4, new Message.Prune(List.of(actor(1))));
     var theirs = PnCounter.of(actor(4), new Tally(5, 0));
 
     var effects = receive(4, new Message.Request(null, null, theirs));
@@ -164,8 +163,6 @@ class NodeCoreTest {
             new Message.State(PnCounter.of(actor(1), new Tally(1, 0))),
             new Message.Graft(List.of(actor(4))));
     assertThat(reception(effects)).isEqualTo(Reception.CHANGED);
-    assertThat(facts(NodeObservation.TreeChanged.class, effects))
-        .contains(new NodeObservation.TreeChanged(address(4), List.of(actor(1)), true));
     assertThat(core.state().asCounter().value()).isEqualTo(BigInteger.valueOf(6));
   }
 
@@ -309,14 +306,16 @@ class NodeCoreTest {
   }
 
   @Test
-  void whatASilencedPeerBroughtIsAskedOfAnother() {
+  void whatASilencedPeerBroughtIsAskedOfAllOthers() {
     receive(2, new Message.Delta(PnCounter.of(actor(9), new Tally(1, 0))));
     receive(3, new Message.Prune(List.of(actor(9))));
 
     var effects = core.step(new Event.PeerUnreachable(address(2), "cut"), 0);
 
     assertThat(sends(effects))
-        .containsExactly(new Effect.Send(address(3), new Message.Graft(List.of(actor(9)))));
+        .containsExactly(
+            new Effect.Send(address(3), new Message.Graft(List.of(actor(9)))),
+            new Effect.Send(address(4), new Message.Graft(List.of(actor(9)))));
   }
 
   @Test
@@ -330,7 +329,7 @@ class NodeCoreTest {
   }
 
   @Test
-  void whoTakesThePlaceOfALostPeerIsAskedWhetherItLacksWhatThatOneMissed() {
+  void whoTakesThePlaceOfALostPeerIsSentWhatThatOneMissed() {
     var large = node(Rule.PN, 40);
     var told = sends(large.step(new Event.Operate(1, 0), MILLIS)).stream().map(Effect.Send::to);
 
@@ -338,9 +337,8 @@ class NodeCoreTest {
         large.step(new Event.PeerUnreachable(told.toList().getFirst(), "refused"), MILLIS);
 
     assertThat(sends(effects))
-        .singleElement()
         .extracting(Effect.Send::message)
-        .isInstanceOf(Message.Digest.class);
+        .containsExactly(new Message.Graft(List.of()), new Message.State(large.state().history()));
   }
 
   @Test

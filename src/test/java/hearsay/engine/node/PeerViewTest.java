@@ -39,8 +39,6 @@ class PeerViewTest {
 
     assertThat(view.members()).containsExactly(peer(3), peer(4));
     assertThat(view.contains(peer(2))).isFalse();
-    assertThat(view.offer(peer(3))).isTrue();
-    assertThat(view.replace(peer(2))).isNull();
   }
 
   @Test
@@ -63,11 +61,9 @@ class PeerViewTest {
     var others = List.copyOf(view.members().subList(1, 8));
     peers.markUnreachable(lost);
 
-    var substitute = view.replace(lost);
+    view.drop(lost);
 
-    assertThat(substitute).isNotNull().isNotSameAs(lost).isNotIn(others);
-    assertThat(view.members()).hasSize(8).containsAll(others).contains(substitute);
-    assertThat(view.replace(lost)).isNull();
+    assertThat(view.members()).hasSize(8).containsAll(others).doesNotContain(lost);
   }
 
   @Test
@@ -81,7 +77,7 @@ class PeerViewTest {
         .containsExactlyInAnyOrder(peers.find(address(17)), peer(18), peer(19), peer(20), peer(21));
     peer(18).state = PeerState.GONE;
 
-    assertThat(view.replace(peer(18))).isNull();
+    view.drop(peer(18));
     assertThat(view.members()).hasSize(4);
   }
 
@@ -99,7 +95,7 @@ class PeerViewTest {
     assertThat(view.members()).hasSize(8);
     assertThat(view.members().stream().filter(peer -> peer.rank() == 0)).hasSize(7);
     assertThat(view.members()).anyMatch(heard::contains);
-    assertThat(view.initialLinks(3)).allMatch(peer -> peer.rank() == 0);
+    assertThat(view.randomMembers(3)).allMatch(peer -> peer.rank() == 0);
   }
 
   /// 8 of 100 peers in 2,000 views: each is expected in 160, give or take 12.

@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class TreeFanoutTest {
   @ParameterizedTest
-  @CsvSource({"17, 1, 16", "50, 1, 1", "50, 8, 8", "50, 9, 8", "50, 16, 8"})
-  void inALargeClusterAnUpdateGoesToAtMostEightPeers(int nodes, int fanout, int told) {
+  @CsvSource({"17, 1, 16", "50, 1, 1", "50, 3, 2", "50, 7, 4", "50, 8, 5", "50, 16, 5"})
+  void inACrowdANodePicksHalfOfItsNeighbours(int nodes, int fanout, int told) {
     var usual = Nodes.settings(1, Rule.PN);
     var settings =
         new NodeSettings(

@@ -76,10 +76,14 @@ public final class FaultyTransport implements Transport {
 
   /// Cuts or heals the link to `peer`. Other faults are ignored here because the receiving node
   /// applies them. After cutting a link, call [#awaitBlocked] to wait for its socket to close.
-  /// Healing a link calls [Receiver#linkOpened].
+  /// Cutting an open connection calls [Receiver#sendingEnded], and healing [Receiver#linkOpened].
   public void setOutgoingFaults(PeerAddress peer, LinkFaults faults) {
     synchronized (faultsLock) {
+      boolean breaks = faults.isSevered() && inner.openConnections(peer, Direction.OUTGOING) > 0;
       change(peer, Direction.OUTGOING, severedOutgoing, faults.isSevered());
+      if (breaks) {
+        link(peer).ifPresent(FaultyLink::connectionEnded);
+      }
     }
   }
 

@@ -87,6 +87,7 @@ public interface Transport extends AutoCloseable {
     default void connectionLost(PeerAddress peer) {}
 
     /// Called after the last frame of a connection on which the peer has sent, whoever closed it.
+    /// [FaultyTransport] also calls it when a cut closes the connection to the peer.
     default void sendingEnded(PeerAddress peer) {}
   }
 }

@@ -11,7 +11,6 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.PnCounterBuilder;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
-import hearsay.engine.node.BroadcastTree;
 import hearsay.engine.node.Effect;
 import hearsay.engine.node.Event;
 import hearsay.engine.node.NodeCore;
@@ -124,7 +123,7 @@ class HostileNeighbourTest {
     assertThat(Nodes.sends(effects))
         .extracting(Effect.Send::to)
         .doesNotHaveDuplicates()
-        .hasSizeLessThanOrEqualTo(BroadcastTree.MAX_EAGER);
+        .hasSizeLessThanOrEqualTo(32);
   }
 
   private static PnCounter counted(List<ActorId> actors, long increments) {

@@ -1,0 +1,254 @@
+package hearsay.engine.node;
+
+import static java.util.Comparator.comparing;
+
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.node.peer.Peer;
+import hearsay.engine.node.peer.PeerTable;
+import hearsay.engine.protocol.Message;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/// A node's *neighbours*: the peers over which its broadcast trees run. The relation is symmetric,
+/// so every node has somebody who pushes to it (as in HyParView's active view; see [PeerSample]).
+///
+/// Among few peers, all are neighbours. In a *crowd* of more than [NodeSettings#FEW_PEERS], a node
+/// picks a few and *greets* them with an empty graft. Whoever greets it or pushes to it becomes a
+/// neighbour too. One pick has a lower address than the node, so nodes that can all reach each
+/// other are always connected. A neighbour is kept while it is cut off, and returns with the heal.
+///
+/// A healed link may be the only one between two sides, so a node in a crowd *offers* it with an
+/// empty delta. A peer that takes the offer answers with a greeting.
+final class Overlay {
+  /// The most self-announced neighbours. Further such peers get updates through anti-entropy.
+  static final int MAX_CLAIMED = 24;
+
+  private static final Message GREETING = new Message.Graft(List.of());
+  private static final Message OFFER = new Message.Delta(PnCounter.empty());
+
+  private static final class Neighbour {
+    boolean isPicked;
+    boolean isGreeted;
+    boolean hasAnswered;
+  }
+
+  /// Allows two offers out of each burst, because the heal of a partition opens thousands of links.
+  private static final class OfferLimit {
+    private static final int PER_BURST = 2;
+    private static final long BURST_GAP_NANOS = 20_000_000L;
+
+    private long lastNanos;
+    private long inBurst;
+
+    boolean take(long nowNanos) {
+      inBurst = nowNanos - lastNanos < BURST_GAP_NANOS ? inBurst + 1 : 1;
+      lastNanos = nowNanos;
+      return inBurst <= PER_BURST;
+    }
+  }
+
+  private final NodeSettings settings;
+  private final PeerTable peers;
+  private final PeerView view;
+  private final Outbox outbox;
+  private final RandomGenerator random;
+  private final Map<Peer, Neighbour> neighbours = new LinkedHashMap<>();
+  private final OfferLimit offersMade = new OfferLimit();
+  private final OfferLimit offersTaken = new OfferLimit();
+  private List<Peer> reachable = List.of();
+  private boolean isOutdated;
+
+  /// How many neighbours this node picks in a crowd; 0 until it is in one.
+  private int picks;
+
+  Overlay(
+      NodeSettings settings,
+      PeerTable peers,
+      PeerView view,
+      Outbox outbox,
+      RandomGenerator random) {
+    this.settings = settings;
+    this.peers = peers;
+    this.view = view;
+    this.outbox = outbox;
+    this.random = random;
+  }
+
+  /// Returns the neighbours that were reachable at the last [#refresh].
+  List<Peer> neighbours() {
+    return reachable;
+  }
+
+  /// Whether the peer is a neighbour while it is reachable.
+  boolean includes(Peer peer) {
+    return neighbours.containsKey(peer) || (peer.isKnown() && !isCrowd());
+  }
+
+  /// Returns the neighbours, or only `fanout` of them if a flood would have a higher fan-out.
+  List<Peer> fewNeighbours() {
+    return isCrowd() || reachable.size() <= settings.fanout() + 1
+        ? reachable
+        : view.randomMembers(settings.fanout());
+  }
+
+  /// Takes a peer that pushes or grafts as a neighbour if possible, and returns whether it is one.
+  boolean accept(Peer peer) {
+    var neighbour = neighbours.get(peer);
+    if (neighbour == null && peers.find(peer.address()) == peer && hasRoomFor(peer)) {
+      neighbour = add(peer);
+    }
+    if (neighbour != null) {
+      neighbour.hasAnswered = true;
+    }
+    return neighbour != null;
+  }
+
+  void onOffer(Peer peer, long nowNanos) {
+    if (hasRoomForOffer(peer) && offersTaken.take(nowNanos)) {
+      accept(peer);
+    }
+  }
+
+  void linkOpened(Peer peer, long nowNanos) {
+    if (neighbours.containsKey(peer)) {
+      greetAgain(peer);
+    } else if (hasRoomForOffer(peer) && offersMade.take(nowNanos)) {
+      outbox.send(peer.address(), OFFER);
+    }
+  }
+
+  private boolean hasRoomForOffer(Peer peer) {
+    return isCrowd()
+        && peer.isKnown()
+        && !neighbours.containsKey(peer)
+        && reachable.size() < NodeSettings.FEW_PEERS;
+  }
+
+  /// In a crowd, a greeting finds out at once whether the neighbour must be replaced.
+  void incomingEnded(Peer peer) {
+    if (isCrowd()) {
+      greetAgain(peer);
+    }
+  }
+
+  /// Called when a peer is added, or its liveness has changed.
+  void peersChanged() {
+    isOutdated = true;
+  }
+
+  void peerUnreachable(Peer peer) {
+    greetAgain(peer);
+    neighbours.computeIfPresent(peer, (_, it) -> it.hasAnswered && peer.isKnown() ? it : null);
+  }
+
+  void peerForgotten(Peer peer) {
+    neighbours.remove(peer);
+    isOutdated = true;
+  }
+
+  void greetAllAgain() {
+    neighbours.keySet().forEach(this::greetAgain);
+    isOutdated = true;
+  }
+
+  private void greetAgain(Peer peer) {
+    var neighbour = neighbours.get(peer);
+    if (neighbour != null) {
+      neighbour.isGreeted = false;
+      isOutdated = true;
+    }
+  }
+
+  /// Fills the vacant places, and greets the new neighbours.
+  void refresh(PnCounter state) {
+    if (!isOutdated) {
+      return;
+    }
+    if (isCrowd()) {
+      pick();
+    }
+    for (var peer : view.members()) {
+      if (peer.isKnown() ? !isCrowd() : hasRoomFor(peer)) {
+        add(peer);
+      }
+    }
+    reachable =
+        neighbours.keySet().stream()
+            .filter(peer -> peer.isReachable)
+            .sorted(comparing(Peer::address))
+            .toList();
+    // A node's only peer may be the hub of a star, which cannot tell the star from a mesh.
+    if (!outbox.isQuiet() && (isCrowd() || peers.size(true) == 1)) {
+      reachable.stream().filter(Peer::isKnown).forEach(peer -> greet(peer, state));
+    }
+    isOutdated = false;
+  }
+
+  /// In a crowd, the state follows the greeting, because an update may just have passed this node.
+  private void greet(Peer peer, PnCounter state) {
+    var neighbour = add(peer);
+    if (!neighbour.isGreeted) {
+      neighbour.isGreeted = true;
+      outbox.send(peer.address(), GREETING);
+      if (isCrowd() && !state.isEmpty()) {
+        outbox.send(peer.address(), new Message.State(state));
+      }
+    }
+  }
+
+  /// A node is picked as often as it picks, and forwards to all its neighbours but one. So it picks
+  /// (fanout + 1) / 2 on average.
+  private void pick() {
+    if (picks == 0) {
+      int fanout = Math.min(settings.fanout(), NodeSettings.MAX_EFFECTIVE_FANOUT);
+      picks = (fanout + 1 + random.nextInt(2)) / 2;
+    }
+    Predicate<Peer> isLower = peer -> peer.address().compareTo(settings.address()) < 0;
+    if (picked().stream().noneMatch(isLower)) {
+      pickOne(isLower);
+    }
+    for (int have = picked().size(); have < picks; have++) {
+      pickOne(peer -> !neighbours.containsKey(peer));
+    }
+  }
+
+  private List<Peer> picked() {
+    return neighbours.entrySet().stream()
+        .filter(it -> it.getValue().isPicked && isUsable(it.getKey()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /// Prefers the members of the view, because anti-entropy keeps their connections open.
+  private void pickOne(Predicate<Peer> matches) {
+    var usable = matches.and(Overlay::isUsable);
+    view.randomMembers(PeerSample.SIZE).stream()
+        .filter(usable)
+        .findFirst()
+        .or(() -> peers.sample(1, usable.and(peer -> !peer.isOnlyListed())).stream().findFirst())
+        .ifPresent(peer -> add(peer).isPicked = true);
+  }
+
+  private static boolean isUsable(Peer peer) {
+    return peer.isKnown() && peer.isReachable && !peer.isGone();
+  }
+
+  private boolean isCrowd() {
+    return peers.size(true) > NodeSettings.FEW_PEERS;
+  }
+
+  /// A self-announced address may be spoofed, so it must have been reached or be in the view.
+  private boolean hasRoomFor(Peer peer) {
+    return peer.isKnown()
+        || ((peer.wasReached || view.contains(peer))
+            && neighbours.keySet().stream().filter(it -> !it.isKnown()).count() < MAX_CLAIMED);
+  }
+
+  private Neighbour add(Peer peer) {
+    isOutdated = true;
+    return neighbours.computeIfAbsent(peer, _ -> new Neighbour());
+  }
+}
