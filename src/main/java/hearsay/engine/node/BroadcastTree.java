@@ -1,10 +1,11 @@
 package hearsay.engine.node;
 
+import java.util.function.IntUnaryOperator;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.node.peer.Peer;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -16,19 +17,18 @@ import org.jspecify.annotations.Nullable;
 /// A method that takes several replica IDs skips those without a tree, and returns those for which
 /// it changed something.
 final class BroadcastTree {
-  /// What each tree knows of one peer. The bits are indexed by the tree's number, because one
-  /// object per tree would take a million objects if 1,000 nodes made updates.
-  private static final class Link {
-    /// The trees whose updates are withheld from the peer.
-    final BitSet pruned = new BitSet(0);
+  /// The bit that says that a tree's updates are withheld from a peer.
+  private static final int PRUNED = 0;
 
-    /// The trees in which the peer has lost a race against the parent.
-    final BitSet slower = new BitSet(0);
-  }
+  /// The bit that says that a peer has lost a race against a tree's parent.
+  private static final int SLOWER = 1;
 
   private final ActorNumbers numbers = new ActorNumbers();
   private final List<@Nullable Peer> parents = new ArrayList<>(0);
-  private final Map<Peer, Link> links = new HashMap<>();
+
+  /// For each peer, two bits per tree. One object per tree would take a million objects if 1,000
+  /// nodes made updates.
+  private final Map<Peer, BitSet> links = new IdentityHashMap<>(PeerSample.SIZE);
 
   /// The trees with an update that this node has yet to forward.
   private final BitSet held = new BitSet(0);
@@ -81,40 +81,38 @@ final class BroadcastTree {
 
   /// Gives up the trees' parents, and forgets who was slower.
   void orphan(List<ActorId> actors) {
-    var orphans = new BitSet();
-    actors.forEach(actor -> orphans.set(numbers.find(actor)));
-    orphans.stream().forEach(tree -> parents.set(tree, null));
-    links.values().forEach(link -> link.slower.andNot(orphans));
+    for (var actor : actors) {
+      int tree = numbers.find(actor);
+      parents.set(tree, null);
+      links.values().forEach(link -> link.clear(2 * tree + SLOWER));
+    }
   }
 
   /// Returns the trees in which this node pushes to the peer.
   List<ActorId> eager(List<ActorId> actors, Peer peer) {
-    var pruned = link(peer).pruned;
-    return where(actors, tree -> !pruned.get(tree));
+    var link = link(peer);
+    return where(actors, tree -> !link.get(2 * tree + PRUNED));
   }
 
   List<ActorId> setPruned(List<ActorId> actors, Peer peer, boolean isPruned) {
-    return set(link(peer).pruned, actors, isPruned);
+    return set(actors, link(peer), tree -> 2 * tree + PRUNED, isPruned);
   }
 
   boolean isSlower(ActorId actor, Peer peer) {
-    return link(peer).slower.get(numbers.find(actor));
+    return link(peer).get(2 * numbers.find(actor) + SLOWER);
   }
 
   void setSlower(List<ActorId> actors, Peer peer, boolean isSlower) {
-    var _ = set(link(peer).slower, actors, isSlower);
+    var _ = set(actors, link(peer), tree -> 2 * tree + SLOWER, isSlower);
   }
 
   List<ActorId> setHeld(List<ActorId> actors, boolean isHeld) {
-    return set(held, actors, isHeld);
+    return set(actors, held, tree -> tree, isHeld);
   }
 
-  private List<ActorId> set(BitSet bits, List<ActorId> actors, boolean value) {
-    if (!value && bits.isEmpty()) {
-      return List.of();
-    }
-    var changed = where(actors, tree -> bits.get(tree) != value);
-    changed.forEach(actor -> bits.set(numbers.find(actor), value));
+  private List<ActorId> set(List<ActorId> actors, BitSet bits, IntUnaryOperator bit, boolean value) {
+    var changed = where(actors, tree -> bits.get(bit.applyAsInt(tree)) != value);
+    changed.forEach(actor -> bits.set(bit.applyAsInt(numbers.find(actor)), value));
     return changed;
   }
 
@@ -129,7 +127,7 @@ final class BroadcastTree {
     return found;
   }
 
-  private Link link(Peer peer) {
-    return links.computeIfAbsent(peer, _ -> new Link());
+  private BitSet link(Peer peer) {
+    return links.computeIfAbsent(peer, _ -> new BitSet());
   }
 }

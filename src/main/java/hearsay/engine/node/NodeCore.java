@@ -133,14 +133,7 @@ public final class NodeCore {
         }
       }
       case Event.ConnectionOpened(var address) -> onConnectionOpened(address);
-      case Event.ConnectionLost(var address) -> {
-        quorums.onConnectionLost(address, nowNanos);
-        unconfirmed.remove(address);
-        var peer = peers.find(address);
-        if (peer != null && !peer.isKnown()) {
-          onUnreachable(peer, Detail.of("peer.ended"), nowNanos);
-        }
-      }
+      case Event.ConnectionLost(var address) -> onConnectionLost(address, nowNanos);
       case Event.IncomingEnded(var address) -> onIncomingEnded(address);
       case Event.LinkOpened opened -> {
         quorums.onLinkOpened(opened.peer());
@@ -180,6 +173,17 @@ public final class NodeCore {
     var target = peer != null ? peer : unconfirmed.find(address);
     if (target != null) {
       peers.reached(target);
+    }
+  }
+
+  private void onConnectionLost(PeerAddress address, long nowNanos) {
+    quorums.onConnectionLost(address, nowNanos);
+    unconfirmed.remove(address);
+    var peer = peers.find(address);
+    if (peer != null && peer.isKnown()) {
+      replication.connectionLost(peer);
+    } else if (peer != null) {
+      onUnreachable(peer, Detail.of("peer.ended"), nowNanos);
     }
   }
 

@@ -1,5 +1,6 @@
 package hearsay.engine.node;
 
+import java.util.TreeSet;
 import static java.util.Comparator.comparing;
 
 import hearsay.engine.crdt.PnCounter;
@@ -33,6 +34,7 @@ final class Overlay {
     boolean isPicked;
     boolean isGreeted;
     boolean hasAnswered;
+    boolean isRetried;
   }
 
   /// Allows two offers out of each burst, because the heal of a partition opens thousands of links.
@@ -55,7 +57,10 @@ final class Overlay {
   private final PeerView view;
   private final Outbox outbox;
   private final RandomGenerator random;
+
+  /// The neighbours. It need not list those that are neighbours because there are few peers.
   private final Map<Peer, Neighbour> neighbours = new LinkedHashMap<>();
+
   private final OfferLimit offersMade = new OfferLimit();
   private final OfferLimit offersTaken = new OfferLimit();
   private List<Peer> reachable = List.of();
@@ -96,10 +101,13 @@ final class Overlay {
 
   /// Takes a peer that pushes or grafts as a neighbour if possible, and returns whether it is one.
   boolean accept(Peer peer) {
-    var neighbour = neighbours.get(peer);
-    if (neighbour == null && peers.find(peer.address()) == peer && hasRoomFor(peer)) {
-      neighbour = add(peer);
+    if (peer.isKnown() && !isCrowd()) {
+      return true;
     }
+    if (!neighbours.containsKey(peer) && isInTable(peer) && hasRoomFor(peer)) {
+      add(peer);
+    }
+    var neighbour = neighbours.get(peer);
     if (neighbour != null) {
       neighbour.hasAnswered = true;
     }
@@ -134,6 +142,15 @@ final class Overlay {
     }
   }
 
+  /// A peer that crashes before it answers has no connection to end, so it is greeted once more.
+  void connectionLost(Peer peer) {
+    var neighbour = neighbours.get(peer);
+    if (neighbour != null && !neighbour.hasAnswered && !neighbour.isRetried) {
+      neighbour.isRetried = true;
+      incomingEnded(peer);
+    }
+  }
+
   /// Called when a peer is added, or its liveness has changed.
   void peersChanged() {
     isOutdated = true;
@@ -141,6 +158,7 @@ final class Overlay {
 
   void peerUnreachable(Peer peer) {
     greetAgain(peer);
+    isOutdated = true;
     neighbours.computeIfPresent(peer, (_, it) -> it.hasAnswered && peer.isKnown() ? it : null);
   }
 
@@ -168,18 +186,14 @@ final class Overlay {
       return;
     }
     if (isCrowd()) {
+      reachable.stream().filter(peer -> peer.isReachable && isInTable(peer)).forEach(this::add);
       pick();
     }
-    for (var peer : view.members()) {
-      if (peer.isKnown() ? !isCrowd() : hasRoomFor(peer)) {
-        add(peer);
-      }
-    }
-    reachable =
-        neighbours.keySet().stream()
-            .filter(peer -> peer.isReachable)
-            .sorted(comparing(Peer::address))
-            .toList();
+    view.members().stream().filter(peer -> !peer.isKnown() && hasRoomFor(peer)).forEach(this::add);
+    var candidates = new TreeSet<>(comparing(Peer::address));
+    candidates.addAll(neighbours.keySet());
+    candidates.addAll(isCrowd() ? List.of() : peers.reachable(true));
+    reachable = candidates.stream().filter(peer -> peer.isReachable).toList();
     // A node's only peer may be the hub of a star, which cannot tell the star from a mesh.
     if (!outbox.isQuiet() && (isCrowd() || peers.size(true) == 1)) {
       reachable.stream().filter(Peer::isKnown).forEach(peer -> greet(peer, state));
@@ -234,6 +248,10 @@ final class Overlay {
 
   private static boolean isUsable(Peer peer) {
     return peer.isKnown() && peer.isReachable && !peer.isGone();
+  }
+
+  private boolean isInTable(Peer peer) {
+    return peers.find(peer.address()) == peer;
   }
 
   private boolean isCrowd() {

@@ -181,6 +181,11 @@ final class PnReplication implements Replication {
   }
 
   @Override
+  public void connectionLost(Peer peer) {
+    overlay.connectionLost(peer);
+  }
+
+  @Override
   public void peerForgotten(Peer peer) {
     overlay.peerForgotten(peer);
     replyBudget.peerForgotten(peer);

@@ -76,6 +76,9 @@ sealed interface Replication
   /// Called when a connection on which the peer was sending has ended.
   default void incomingEnded(Peer peer) {}
 
+  /// Called when the connection to a configured or discovered peer has ended unexpectedly.
+  default void connectionLost(Peer peer) {}
+
   /// Called when a peer is removed, after `peerUnreachable` and `peerSilent`.
   default void peerForgotten(Peer peer) {}
 

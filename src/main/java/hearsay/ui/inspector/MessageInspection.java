@@ -1,5 +1,6 @@
 package hearsay.ui.inspector;
 
+import hearsay.engine.protocol.Message;
 import hearsay.base.text.Texts;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
@@ -95,7 +96,7 @@ record MessageInspection(
           text + sent.link(), "", state(), tone(), List.of(transitSection()), actions());
     }
     var sections = new ArrayList<Section>();
-    sections.add(Section.of("", Row.text(meaning(sent.message().kind()))));
+    sections.add(Section.of("", Row.text(meaning(sent.message()))));
     var bytes = MessageBytes.of(context.journal(), story.sent());
     bytes.ifPresent(known ->
         sections.add(
@@ -264,13 +265,20 @@ record MessageInspection(
   }
 
   /// In a round, the meaning of a message depends on the style under which it was sent.
-  private String meaning(MessageKind kind) {
+  private String meaning(Message message) {
+    var kind = message.kind();
     var mode = modeWhenSent();
     if (mode.hasRounds() && (kind == MessageKind.STATE || kind == MessageKind.PUSH)) {
       return TEXTS.get(mode.isReply(kind) ? "round.reply" : "round.push");
     }
     if (mode.hasRounds() && (kind == MessageKind.REQUEST || kind == MessageKind.PULL)) {
       return TEXTS.get(mode.style() == GossipStyle.PULL ? "round.pull" : "round.exchange");
+    }
+    if (message instanceof Message.Graft(var actors) && actors.isEmpty()) {
+      return TEXTS.get("meaning.greeting");
+    }
+    if (message instanceof Message.Delta(var entries) && entries.isEmpty()) {
+      return TEXTS.get("meaning.offer");
     }
     return TEXTS.get("meaning." + kind.name().toLowerCase(Locale.ROOT));
   }

@@ -16,6 +16,7 @@ final class RandomHistory {
   private final Random random;
   private final int maxNodes;
   private final List<String> steps = new ArrayList<>();
+  private boolean hasHealedOne;
 
   RandomHistory(PushOnlyCluster cluster, int maxNodes, long seed) {
     this.cluster = cluster;
@@ -92,7 +93,9 @@ final class RandomHistory {
     }
   }
 
+  /// Waits first, because a node in a crowd takes up only two of the links that open together.
   private void healOne() {
+    cluster.pass(1);
     int node = anyNode();
     var cutOff = cluster.peers(node).stream().filter(peer -> cluster.isCut(node, peer)).toList();
     if (!cutOff.isEmpty()) {
@@ -100,11 +103,13 @@ final class RandomHistory {
       steps.add("heal n" + node + "-n" + peer);
       cluster.heal(node, peer);
       cluster.heal(peer, node);
+      hasHealedOne = true;
     }
   }
 
   private void healAll() {
     steps.add("heal");
+    hasHealedOne = false;
     for (int node = 1; node <= cluster.size(); node++) {
       for (int peer : cluster.peers(node)) {
         cluster.heal(node, peer);
@@ -130,8 +135,11 @@ final class RandomHistory {
         });
   }
 
+  /// A node that joined a crowd across a healed link could end up as the only path between its
+  /// sides, over links that nobody has picked. That is beyond the promise.
   private void join() {
-    if (cluster.size() < maxNodes) {
+    boolean mayBridge = hasHealedOne && cluster.peers(1).size() >= NodeSettings.FEW_PEERS;
+    if (cluster.size() < maxNodes && !mayBridge) {
       steps.add("join");
       cluster.join(1);
     }
