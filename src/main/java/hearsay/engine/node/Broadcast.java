@@ -6,6 +6,8 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.protocol.Message;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -60,8 +62,10 @@ final class Broadcast {
       return;
     }
     begin(news, nowNanos);
+    var _ = tree.setAwaited(news, false);
+    var awaited = tree.setAwaited(duplicates, false);
     var first = new ArrayList<>(news);
-    first.addAll(tree.setHeld(duplicates, false));
+    first.addAll(filter(awaited, this::isOrphan));
     boolean isCalm = !burst.isActive(nowNanos);
     if (isCalm) { // a new link may have made a shorter path
       leaveParents(filter(news, it -> hasOtherParent(it, from) && !tree.isSlower(it, from)));
@@ -72,6 +76,7 @@ final class Broadcast {
     }
     forward(first, from, nowNanos);
     var redundant = filter(duplicates, it -> it.equals(self.actor()) || hasOtherParent(it, from));
+    redundant.removeAll(new HashSet<>(awaited));
     tree.setSlower(redundant, from, true);
     if (isCalm && !redundant.isEmpty()) {
       outbox.send(from.address(), new Message.Prune(redundant));
@@ -79,11 +84,12 @@ final class Broadcast {
   }
 
   /// Forwards entries that have come by another way than the trees. In case a lost message has
-  /// broken a tree, their sender gets a chance to become the parent.
+  /// broken a tree, their sender is grafted, and stays unless the parent's delta comes first.
   void onRepair(List<ActorId> news, Peer from, long nowNanos) {
     begin(news, nowNanos);
     if (overlay.neighbours().contains(from)) {
       tree.setSlower(news, from, false);
+      var _ = tree.setAwaited(filter(news, it -> hasOtherParent(it, from)), true);
       graft(news, from);
     }
     forward(news, from, nowNanos);
@@ -93,7 +99,7 @@ final class Broadcast {
   /// the delta, because it would otherwise never get a new update from which to choose a parent.
   void onQuorumNews(List<ActorId> news, Peer from, long nowNanos) {
     begin(news, nowNanos);
-    var _ = tree.setHeld(filter(news, this::isOrphan), true);
+    var _ = tree.setAwaited(filter(news, this::isOrphan), true);
     forward(filter(news, it -> !isOrphan(it)), from, nowNanos);
   }
 
@@ -131,23 +137,37 @@ final class Broadcast {
     return setPruned(actors, peer, false);
   }
 
-  /// Pushes every tree to a neighbour whose link has just opened.
+  /// Forgets the peer's prunes, because it may have restarted.
   void peerUp(Peer peer) {
     if (overlay.neighbours().contains(peer)) {
       setPruned(tree.actors(), peer, false);
-    } else if (overlay.includes(peer)) {
-      publish(tree.actors(), peer, true);
     }
     overlay.peersChanged();
   }
 
   void peerUnreachable(Peer peer) {
     coalescer.dropAll(peer);
-    if (overlay.neighbours().contains(peer)) {
-      publish(tree.eager(tree.actors(), peer), peer, false);
-    }
-    tree.forget(peer);
     overlay.peerUnreachable(peer);
+  }
+
+  void peerForgotten(Peer peer) {
+    tree.forget(peer);
+    overlay.peerForgotten(peer);
+  }
+
+  /// Adds new neighbours to all trees, and removes the lost ones.
+  void updateNeighbours(PnCounter state) {
+    var before = overlay.neighbours();
+    if (overlay.refresh(state) && tree.size() > 0) {
+      var gained = new LinkedHashSet<>(overlay.neighbours());
+      for (var peer : before) {
+        if (!gained.remove(peer)) {
+          publish(tree.eager(tree.actors(), peer), peer, false);
+          tree.forget(peer);
+        }
+      }
+      gained.forEach(peer -> publish(tree.actors(), peer, true));
+    }
   }
 
   void peerSilent(Peer peer) {

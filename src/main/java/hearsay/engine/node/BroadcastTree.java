@@ -1,6 +1,5 @@
 package hearsay.engine.node;
 
-import java.util.function.IntUnaryOperator;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.node.peer.Peer;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// This node's place in the broadcast trees, one tree per replica ID: its parent, and the links on
@@ -30,8 +30,8 @@ final class BroadcastTree {
   /// nodes made updates.
   private final Map<Peer, BitSet> links = new IdentityHashMap<>(PeerSample.SIZE);
 
-  /// The trees with an update that this node has yet to forward.
-  private final BitSet held = new BitSet(0);
+  /// The trees whose last update came by another way, so that its first delta is not redundant.
+  private final BitSet awaited = new BitSet(0);
 
   /// Creates the missing trees.
   List<ActorId> begin(List<ActorId> actors) {
@@ -60,7 +60,7 @@ final class BroadcastTree {
     numbers.clear();
     parents.clear();
     links.clear();
-    held.clear();
+    awaited.clear();
   }
 
   void forget(Peer peer) {
@@ -106,11 +106,12 @@ final class BroadcastTree {
     var _ = set(actors, link(peer), tree -> 2 * tree + SLOWER, isSlower);
   }
 
-  List<ActorId> setHeld(List<ActorId> actors, boolean isHeld) {
-    return set(actors, held, tree -> tree, isHeld);
+  List<ActorId> setAwaited(List<ActorId> actors, boolean isAwaited) {
+    return set(actors, awaited, tree -> tree, isAwaited);
   }
 
-  private List<ActorId> set(List<ActorId> actors, BitSet bits, IntUnaryOperator bit, boolean value) {
+  private List<ActorId> set(
+      List<ActorId> actors, BitSet bits, IntUnaryOperator bit, boolean value) {
     var changed = where(actors, tree -> bits.get(bit.applyAsInt(tree)) != value);
     changed.forEach(actor -> bits.set(bit.applyAsInt(numbers.find(actor)), value));
     return changed;

@@ -1,15 +1,16 @@
 package hearsay.engine.node;
 
-import java.util.TreeSet;
 import static java.util.Comparator.comparing;
 
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
 import hearsay.engine.protocol.Message;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
@@ -85,11 +86,6 @@ final class Overlay {
   /// Returns the neighbours that were reachable at the last [#refresh].
   List<Peer> neighbours() {
     return reachable;
-  }
-
-  /// Whether the peer is a neighbour while it is reachable.
-  boolean includes(Peer peer) {
-    return neighbours.containsKey(peer) || (peer.isKnown() && !isCrowd());
   }
 
   /// Returns the neighbours, or only `fanout` of them if a flood would have a higher fan-out.
@@ -180,10 +176,10 @@ final class Overlay {
     }
   }
 
-  /// Fills the vacant places, and greets the new neighbours.
-  void refresh(PnCounter state) {
+  /// Fills the vacant places, and greets the new neighbours. Returns false if nothing has changed.
+  boolean refresh(PnCounter state) {
     if (!isOutdated) {
-      return;
+      return false;
     }
     if (isCrowd()) {
       reachable.stream().filter(peer -> peer.isReachable && isInTable(peer)).forEach(this::add);
@@ -193,22 +189,28 @@ final class Overlay {
     var candidates = new TreeSet<>(comparing(Peer::address));
     candidates.addAll(neighbours.keySet());
     candidates.addAll(isCrowd() ? List.of() : peers.reachable(true));
+    var earlier = new HashSet<>(reachable);
     reachable = candidates.stream().filter(peer -> peer.isReachable).toList();
     // A node's only peer may be the hub of a star, which cannot tell the star from a mesh.
     if (!outbox.isQuiet() && (isCrowd() || peers.size(true) == 1)) {
-      reachable.stream().filter(Peer::isKnown).forEach(peer -> greet(peer, state));
+      for (var peer : reachable) {
+        if (peer.isKnown()) {
+          greet(peer, isCrowd() && !earlier.contains(peer) ? state : PnCounter.empty());
+        }
+      }
     }
     isOutdated = false;
+    return true;
   }
 
-  /// In a crowd, the state follows the greeting, because an update may just have passed this node.
-  private void greet(Peer peer, PnCounter state) {
+  /// @param missed the entries that may have passed this node before the peer was its neighbour
+  private void greet(Peer peer, PnCounter missed) {
     var neighbour = add(peer);
     if (!neighbour.isGreeted) {
       neighbour.isGreeted = true;
       outbox.send(peer.address(), GREETING);
-      if (isCrowd() && !state.isEmpty()) {
-        outbox.send(peer.address(), new Message.State(state));
+      if (!missed.isEmpty()) {
+        outbox.send(peer.address(), new Message.State(missed));
       }
     }
   }

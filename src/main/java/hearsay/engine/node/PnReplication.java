@@ -187,7 +187,7 @@ final class PnReplication implements Replication {
 
   @Override
   public void peerForgotten(Peer peer) {
-    overlay.peerForgotten(peer);
+    broadcast.peerForgotten(peer);
     replyBudget.peerForgotten(peer);
     oneWayRepair.peerForgotten(peer);
     unrepairable.forget(peer);
@@ -202,7 +202,7 @@ final class PnReplication implements Replication {
 
   @Override
   public void finishStep() {
-    overlay.refresh(state);
+    broadcast.updateNeighbours(state);
   }
 
   @Override

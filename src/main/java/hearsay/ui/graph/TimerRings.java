@@ -1,5 +1,6 @@
 package hearsay.ui.graph;
 
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.verdict.Lag;
 import hearsay.ui.draw.Palette;
@@ -16,8 +17,9 @@ import java.util.OptionalLong;
 /// The timers of the nodes that are behind their side, and that only anti-entropy can repair.
 ///
 /// @param left by node, the part of its ring that has not run out
-record TimerRings(Map<String, Double> left) {
-  static final TimerRings NONE = new TimerRings(Map.of());
+/// @param isPull whether the rings name the PULL that the versioned counter will send
+record TimerRings(Map<String, Double> left, boolean isPull) {
+  static final TimerRings NONE = new TimerRings(Map.of(), false);
 
   /// A node does not wait while news is under way, or while it exchanges messages.
   static TimerRings of(ShownMoment moment, Lag lag, Landings landings, CardPlan plan) {
@@ -43,21 +45,26 @@ record TimerRings(Map<String, Double> left) {
             name, NodeTimer.of(now, node, true, OptionalLong.of(moment.clusterNanos())).left());
       }
     }
-    return new TimerRings(left);
+    return new TimerRings(left, !now.rule().type().hasHistory());
   }
 
   /// Draws each ring on the upper right corner of its card.
   void paint(Surface surface, CardPlan plan, Palette palette) {
-    double radius = 0.85 * plan.metrics().em();
+    double em = plan.metrics().em();
+    double radius = (isPull ? 1.5 : 0.85) * em;
+    double inset = 0.85 * em - 0.75 * radius; // a larger ring grows outwards, to cover no more
     left.forEach((node, part) -> {
       var card = plan.find(node);
       if (card != null) {
-        double x = card.right() - radius / 4;
-        double y = card.y() + radius / 4;
+        double x = card.right() - inset;
+        double y = card.y() + inset;
         surface.disc(x, y, radius, palette.surface());
         surface.wedge(x, y, radius, 1 - part, 1, palette.behindEdge());
-        surface.disc(x, y, 0.5 * radius, palette.surface());
+        surface.disc(x, y, radius - 0.42 * em, palette.surface());
         surface.ring(x, y, radius, 1.5, palette.behindEdge());
+        if (isPull) {
+          surface.centred(MessageKind.PULL.name(), x, y, 0.76 * em, true, palette.ink());
+        }
       }
     });
   }

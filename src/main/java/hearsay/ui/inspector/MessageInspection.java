@@ -1,9 +1,9 @@
 package hearsay.ui.inspector;
 
-import hearsay.engine.protocol.Message;
 import hearsay.base.text.Texts;
 import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
+import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;

@@ -63,6 +63,17 @@ class BroadcastTest {
   }
 
   @Test
+  void aNeighbourThatHasRepairedALossIsKeptUnlessTheParentStillDelivers() {
+    pruneAllButTheParent();
+
+    assertThat(receive(3, new Message.State(entry(9, 2)))).containsExactly("graft n3");
+    assertThat(receive(3, delta(2))).isEmpty();
+    assertThat(receive(4, new Message.State(entry(9, 3)))).containsExactly("graft n4");
+    assertThat(receive(2, delta(3))).isEmpty();
+    assertThat(receive(4, delta(3))).containsExactly("prune n4");
+  }
+
+  @Test
   void aNeighbourThatHasLostARaceDoesNotReplaceTheParent() {
     pruneAllButTheParent();
 

@@ -39,13 +39,27 @@ class TimerRingsTest {
     assertThat(rings(0)).isEmpty();
   }
 
+  @Test
+  void aVersionedNodeThatHasMissedAPushShowsThatItWaitsForItsPull() {
+    var versioned = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
+    versioned.lose(versioned.send("n1", "n3"));
+    story.lose(story.send("n1", "n3"));
+
+    assertThat(rings(versioned, 0).left()).containsOnlyKeys("n3");
+    assertThat(rings(versioned, 0).isPull()).isTrue();
+    assertThat(rings(story, 0).isPull()).isFalse();
+  }
+
   private Map<String, Double> rings(long laterNanos) {
+    return rings(story, laterNanos).left();
+  }
+
+  private static TimerRings rings(Story story, long laterNanos) {
     var now = story.snapshot();
     long nanos = now.atNanos() + laterNanos;
     var moment = new ShownMoment(now, now, List.of(), true, true, nanos, 0);
     var landings = new LandingFinder().at(story.spread(1), now, nanos, false);
     return TimerRings.of(
-            moment, Lag.of(now).withSides(now.groups()), landings, GraphWorld.mesh(3).plan())
-        .left();
+        moment, Lag.of(now).withSides(now.groups()), landings, GraphWorld.mesh(3).plan());
   }
 }
