@@ -41,7 +41,10 @@ final class Broadcast {
   private final Incarnation self;
   private final BroadcastTree tree = new BroadcastTree();
   private final NewActorBurstDetector burst = new NewActorBurstDetector();
-  private final Coalescer coalescer = new Coalescer();
+  private final Coalescer deltas = new Coalescer();
+
+  /// A partition breaks many trees at once, whose grafts would otherwise multiply at every hop.
+  private final Coalescer grafts = new Coalescer();
 
   Broadcast(Overlay overlay, Outbox outbox, Incarnation self) {
     this.overlay = overlay;
@@ -68,7 +71,8 @@ final class Broadcast {
     first.addAll(filter(awaited, this::isOrphan));
     boolean isCalm = !burst.isActive(nowNanos);
     if (isCalm) { // a new link may have made a shorter path
-      leaveParents(filter(news, it -> hasOtherParent(it, from) && !tree.isSlower(it, from)));
+      leaveParents(
+          filter(news, it -> hasOtherParent(it, from) && !tree.isSlower(it, from)), nowNanos);
     }
     var adopted = tree.adopt(filter(first, this::isOrphan), from);
     if (isCalm && !adopted.isEmpty()) {
@@ -90,7 +94,7 @@ final class Broadcast {
     if (overlay.neighbours().contains(from)) {
       tree.setSlower(news, from, false);
       var _ = tree.setAwaited(filter(news, it -> hasOtherParent(it, from)), true);
-      graft(news, from);
+      news.forEach(actor -> grafts.add(from, actor, nowNanos));
     }
     forward(news, from, nowNanos);
   }
@@ -111,28 +115,28 @@ final class Broadcast {
 
   /// Resumes pushing to the peer, and sends it the entries that it may have missed. A
   /// self-announced peer gets none, because its address may be spoofed.
-  void onGraft(List<ActorId> actors, Peer from, PnCounter state) {
+  void onGraft(List<ActorId> actors, Peer from, long nowNanos) {
     if (overlay.accept(from)) {
-      var resumed = resume(actors, from);
-      if (!resumed.isEmpty() && from.isKnown()) {
-        new DeltaSender(state).accept(from, resumed);
+      var resumed = resume(actors, from, nowNanos);
+      if (from.isKnown()) {
+        resumed.forEach(actor -> deltas.add(from, actor, nowNanos));
       }
     }
   }
 
   /// Forgets what the peer has asked for and promised, because it may have lost its state or be
   /// unable to send a graft.
-  void incomingEnded(Peer peer) {
+  void incomingEnded(Peer peer, long nowNanos) {
     if (overlay.neighbours().contains(peer)) {
-      var _ = resume(tree.actors(), peer);
+      var _ = resume(tree.actors(), peer, nowNanos);
     } else {
-      peerSilent(peer);
+      peerSilent(peer, nowNanos);
     }
     overlay.incomingEnded(peer);
   }
 
-  private List<ActorId> resume(List<ActorId> actors, Peer peer) {
-    leaveParents(filter(actors, it -> tree.parent(it) == peer));
+  private List<ActorId> resume(List<ActorId> actors, Peer peer, long nowNanos) {
+    leaveParents(filter(actors, it -> tree.parent(it) == peer), nowNanos);
     tree.setSlower(actors, peer, false);
     return setPruned(actors, peer, false);
   }
@@ -145,33 +149,25 @@ final class Broadcast {
     overlay.peersChanged();
   }
 
-  void peerUnreachable(Peer peer) {
-    coalescer.dropAll(peer);
-    overlay.peerUnreachable(peer);
-  }
-
-  void peerForgotten(Peer peer) {
-    tree.forget(peer);
-    overlay.peerForgotten(peer);
-  }
-
   /// Adds new neighbours to all trees, and removes the lost ones.
   void updateNeighbours(PnCounter state) {
     var before = overlay.neighbours();
-    if (overlay.refresh(state) && tree.size() > 0) {
+    if (overlay.refresh(state)) {
       var gained = new LinkedHashSet<>(overlay.neighbours());
       for (var peer : before) {
         if (!gained.remove(peer)) {
           publish(tree.eager(tree.actors(), peer), peer, false);
           tree.forget(peer);
+          deltas.dropAll(peer);
+          grafts.dropAll(peer);
         }
       }
       gained.forEach(peer -> publish(tree.actors(), peer, true));
     }
   }
 
-  void peerSilent(Peer peer) {
-    leaveParents(filter(tree.actors(), it -> tree.parent(it) == peer));
+  void peerSilent(Peer peer, long nowNanos) {
+    leaveParents(filter(tree.actors(), it -> tree.parent(it) == peer), nowNanos);
     overlay.peersChanged();
   }
 
@@ -184,25 +180,26 @@ final class Broadcast {
 
   /// Cancels the queued updates that the peer already has, according to the `entries` it sent.
   void cancelCovered(PnCounter entries, PnCounter state, Peer peer) {
-    if (coalescer.isWaiting(peer)) {
-      entries.actorsWhere(state, Tally::covers).forEach(actor -> coalescer.drop(peer, actor));
+    if (deltas.isWaiting(peer)) {
+      entries.actorsWhere(state, Tally::covers).forEach(actor -> deltas.drop(peer, actor));
     }
   }
 
-  /// Sends the deltas whose batching delay has ended, reading their totals from `state`.
+  /// Sends the grafts and deltas whose batching delay has ended, reading the totals from `state`.
   void flush(PnCounter state, long nowNanos) {
-    coalescer.flush(nowNanos, new DeltaSender(state));
+    grafts.flush(nowNanos, this::sendGraft);
+    deltas.flush(nowNanos, new DeltaSender(state));
   }
 
   /// Returns when the next [#flush] is due, or [Long#MAX_VALUE] if nothing is pending.
   long nextDueNanos() {
-    return coalescer.nextDueNanos();
+    return Math.min(grafts.nextDueNanos(), deltas.nextDueNanos());
   }
 
   private void begin(List<ActorId> actors, long nowNanos) {
     var fresh = tree.begin(actors);
     if (!fresh.isEmpty() && tree.size() > MAX_TREES) {
-      leaveParents(filter(tree.actors(), it -> tree.parent(it) != null));
+      leaveParents(filter(tree.actors(), it -> tree.parent(it) != null), nowNanos);
       clear();
       fresh = tree.begin(actors);
     }
@@ -227,21 +224,24 @@ final class Broadcast {
           if (tree.parent(actor) == peer) {
             var _ = tree.setPruned(List.of(actor), peer, true);
           } else {
-            coalescer.add(peer, actor, nowNanos);
+            deltas.add(peer, actor, nowNanos);
           }
         }
       }
     }
   }
 
-  private void leaveParents(List<ActorId> actors) {
-    if (!actors.isEmpty()) {
-      overlay.neighbours().forEach(to -> graft(filter(actors, it -> tree.parent(it) != to), to));
-      tree.orphan(actors);
+  private void leaveParents(List<ActorId> actors, long nowNanos) {
+    if (actors.isEmpty()) {
+      return;
     }
+    for (var peer : overlay.neighbours()) {
+      filter(actors, it -> tree.parent(it) != peer).forEach(it -> grafts.add(peer, it, nowNanos));
+    }
+    tree.orphan(actors);
   }
 
-  private void graft(List<ActorId> actors, Peer peer) {
+  private void sendGraft(Peer peer, List<ActorId> actors) {
     if (!actors.isEmpty()) {
       outbox.send(peer.address(), new Message.Graft(actors));
     }
@@ -291,7 +291,7 @@ final class Broadcast {
         lastDelta = new Message.Delta(state.only(actors));
       }
       outbox.send(peer.address(), lastDelta);
-      graft(filter(actors, Broadcast.this::isOrphan), peer);
+      sendGraft(peer, filter(actors, Broadcast.this::isOrphan));
     }
   }
 }

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/// Adaptive per-peer batching of outgoing deltas. An isolated update is sent immediately. A stream
-/// of updates is batched in a time window that doubles whenever it collects several updates.
+/// Adaptive per-peer batching of outgoing deltas or grafts. An isolated update is sent immediately.
+/// A stream of updates is batched in a time window that doubles whenever it collects several
+/// updates.
 ///
 /// Some clients wait for each update to propagate before making the next, and batching would only
 /// slow them down. Updates that arrive one at a time are therefore usually sent immediately.

@@ -87,7 +87,7 @@ public final class NodeCore {
     if (!isQuiet() || !startsOwnWork(event)) {
       dispatch(event, nowNanos);
     }
-    replication.finishStep();
+    replication.finishStep(nowNanos);
     quorums.finishStep(nowNanos);
     return outbox.drain();
   }
@@ -119,11 +119,11 @@ public final class NodeCore {
       case Event.FrameReceived frame -> receive(frame, nowNanos);
       case Event.PeersLearned(var learned) -> learn(learned, Provenance.CONFIGURED, nowNanos);
       case Event.PeersListed(var listed) -> {
-        peers.unlist(listed).forEach(this::remove);
+        peers.unlist(listed).forEach(peer -> remove(peer, nowNanos));
         learn(peers.admitted(listed), Provenance.LISTED, nowNanos);
         bootstrap.listed(listed);
       }
-      case Event.PeersForgotten forgotten -> forgotten.peers().forEach(this::forget);
+      case Event.PeersForgotten forgotten -> forgotten.peers().forEach(it -> forget(it, nowNanos));
       case Event.PeerRenamed(var alias, var name) -> rename(alias, name, nowNanos);
       case Event.PeerUnreachable(var address, var reason) -> {
         unconfirmed.remove(address);
@@ -134,7 +134,7 @@ public final class NodeCore {
       }
       case Event.ConnectionOpened(var address) -> onConnectionOpened(address);
       case Event.ConnectionLost(var address) -> onConnectionLost(address, nowNanos);
-      case Event.IncomingEnded(var address) -> onIncomingEnded(address);
+      case Event.IncomingEnded(var address) -> onIncomingEnded(address, nowNanos);
       case Event.LinkOpened opened -> {
         quorums.onLinkOpened(opened.peer());
         var peer = peers.find(opened.peer());
@@ -187,10 +187,10 @@ public final class NodeCore {
     }
   }
 
-  private void onIncomingEnded(PeerAddress address) {
+  private void onIncomingEnded(PeerAddress address, long nowNanos) {
     var peer = peers.find(address);
     if (peer != null) {
-      replication.incomingEnded(peer);
+      replication.incomingEnded(peer, nowNanos);
     }
   }
 
@@ -319,7 +319,7 @@ public final class NodeCore {
     if (sender == null) {
       sender = unconfirmed.add(address);
       startAntiEntropy(sender, nowNanos);
-    } else if (ensureCapacity(Provenance.CLAIMED)) {
+    } else if (ensureCapacity(Provenance.CLAIMED, nowNanos)) {
       unconfirmed.remove(address);
       peers.recordContact(sender, nowNanos);
       detector.revive(sender);
@@ -345,7 +345,7 @@ public final class NodeCore {
       var known = peers.find(address);
       if (known != null) {
         upgradeProvenance(known, provenance);
-      } else if (peers.refusal(address) == null && ensureCapacity(provenance)) {
+      } else if (peers.refusal(address) == null && ensureCapacity(provenance, nowNanos)) {
         unconfirmed.remove(address);
         add(new Peer(address, provenance), Detail.of("peer.learned"));
         isNew = true;
@@ -369,13 +369,13 @@ public final class NodeCore {
   }
 
   /// Evicts a lower-priority peer if the peer table is full, and returns whether a new peer fits.
-  private boolean ensureCapacity(Provenance newcomer) {
+  private boolean ensureCapacity(Provenance newcomer, long nowNanos) {
     if (!peers.isFull()) {
       return true;
     }
     var weakest = peers.evictionCandidate(newcomer);
     if (weakest != null) {
-      remove(weakest);
+      remove(weakest, nowNanos);
     }
     return weakest != null;
   }
@@ -386,12 +386,12 @@ public final class NodeCore {
     outbox.publish(new NodeObservation.PeerChanged(peer.address(), PeerState.ACTIVE, reason));
   }
 
-  private void forget(PeerAddress address) {
+  private void forget(PeerAddress address, long nowNanos) {
     unconfirmed.remove(address);
     peers.forget(address);
     var peer = peers.find(address);
     if (peer != null) {
-      remove(peer);
+      remove(peer, nowNanos);
     }
   }
 
@@ -401,16 +401,16 @@ public final class NodeCore {
     unconfirmed.remove(alias);
     var peer = peers.find(alias);
     if (peer != null) {
-      remove(peer);
+      remove(peer, nowNanos);
       outbox.disconnect(alias);
       learn(List.of(name), peer.provenance, nowNanos);
     }
   }
 
-  private void remove(Peer peer) {
+  private void remove(Peer peer, long nowNanos) {
     peers.remove(peer);
     replication.peerUnreachable(peer);
-    replication.peerSilent(peer);
+    replication.peerSilent(peer, nowNanos);
     replication.peerForgotten(peer);
     view.drop(peer);
     outbox.publish(new NodeObservation.PeerRemoved(peer.address()));
@@ -461,15 +461,12 @@ public final class NodeCore {
   }
 
   private void recordFailure(Peer peer, Detail reason, long nowNanos) {
-    boolean wasActive = peer.isActive();
     if (detector.recordFailure(peer, nowNanos)) {
       outbox.publish(new NodeObservation.PeerChanged(peer.address(), peer.state, reason));
       if (peer.isGone()) {
         outbox.disconnect(peer.address());
       }
-    }
-    if (wasActive && !peer.isActive()) {
-      replication.peerSilent(peer);
+      replication.peerSilent(peer, nowNanos);
     }
     if (peer.isGone()) {
       if (!peer.isKnown() && peers.markUnreachable(peer)) {
@@ -480,7 +477,6 @@ public final class NodeCore {
   }
 
   private void tick(long nowNanos) {
-    replication.tick(nowNanos);
     if (!peers.isEmpty() && nowNanos >= round.nextNanos()) {
       startRound(nowNanos);
     }
@@ -493,7 +489,7 @@ public final class NodeCore {
     for (var peer : detector.overdue(nowNanos)) {
       recordFailure(peer, Detail.of("peer.silent"), nowNanos);
     }
-    peers.expired(nowNanos).forEach(this::remove);
+    peers.expired(nowNanos).forEach(peer -> remove(peer, nowNanos));
     round.begin(nowNanos);
     var targets = targets(nowNanos);
     targets.forEach(peer -> startAntiEntropy(peer, nowNanos));

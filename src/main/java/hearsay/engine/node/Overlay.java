@@ -5,6 +5,7 @@ import static java.util.Comparator.comparing;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.node.peer.Peer;
 import hearsay.engine.node.peer.PeerTable;
+import hearsay.engine.node.peer.Provenance;
 import hearsay.engine.protocol.Message;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -25,8 +26,9 @@ import java.util.random.RandomGenerator;
 /// A healed link may be the only one between two sides, so a node in a crowd *offers* it with an
 /// empty delta. A peer that takes the offer answers with a greeting.
 final class Overlay {
-  /// The most self-announced neighbours. Further such peers get updates through anti-entropy.
-  static final int MAX_CLAIMED = 24;
+  /// The most discovered neighbours that a node accepts, and the most self-announced ones. Anyone
+  /// can make up such peers. Further ones get updates from others, or through anti-entropy.
+  static final int MAX_UNCONFIGURED = 24;
 
   private static final Message GREETING = new Message.Graft(List.of());
   private static final Message OFFER = new Message.Delta(PnCounter.empty());
@@ -262,9 +264,12 @@ final class Overlay {
 
   /// A self-announced address may be spoofed, so it must have been reached or be in the view.
   private boolean hasRoomFor(Peer peer) {
-    return peer.isKnown()
-        || ((peer.wasReached || view.contains(peer))
-            && neighbours.keySet().stream().filter(it -> !it.isKnown()).count() < MAX_CLAIMED);
+    return peer.provenance == Provenance.CONFIGURED
+        || ((peer.isKnown() || peer.wasReached || view.contains(peer))
+            && neighbours.keySet().stream()
+                    .filter(it -> it.isReachable && it.provenance == peer.provenance)
+                    .count()
+                < MAX_UNCONFIGURED);
   }
 
   private Neighbour add(Peer peer) {

@@ -117,7 +117,7 @@ final class PnReplication implements Replication {
         yield ReceiveResult.UNCHANGED;
       }
       case Message.Graft(var actors) -> {
-        broadcast.onGraft(actors, from, state);
+        broadcast.onGraft(actors, from, nowNanos);
         yield ReceiveResult.UNCHANGED;
       }
       case Message.OfRounds _ -> ReceiveResult.UNCHANGED;
@@ -166,18 +166,18 @@ final class PnReplication implements Replication {
   public void peerUnreachable(Peer peer) {
     throttle.remove(peer);
     lastSynced.interrupted(peer);
-    broadcast.peerUnreachable(peer);
+    overlay.peerUnreachable(peer);
   }
 
   @Override
-  public void peerSilent(Peer peer) {
+  public void peerSilent(Peer peer, long nowNanos) {
     throttle.remove(peer);
-    broadcast.peerSilent(peer);
+    broadcast.peerSilent(peer, nowNanos);
   }
 
   @Override
-  public void incomingEnded(Peer peer) {
-    broadcast.incomingEnded(peer);
+  public void incomingEnded(Peer peer, long nowNanos) {
+    broadcast.incomingEnded(peer, nowNanos);
   }
 
   @Override
@@ -187,7 +187,7 @@ final class PnReplication implements Replication {
 
   @Override
   public void peerForgotten(Peer peer) {
-    broadcast.peerForgotten(peer);
+    overlay.peerForgotten(peer);
     replyBudget.peerForgotten(peer);
     oneWayRepair.peerForgotten(peer);
     unrepairable.forget(peer);
@@ -201,12 +201,8 @@ final class PnReplication implements Replication {
   }
 
   @Override
-  public void finishStep() {
+  public void finishStep(long nowNanos) {
     broadcast.updateNeighbours(state);
-  }
-
-  @Override
-  public void tick(long nowNanos) {
     broadcast.flush(state, nowNanos);
   }
 
@@ -316,7 +312,6 @@ final class PnReplication implements Replication {
     var learned = merge(theirs, nowNanos);
     broadcast.onRepair(learned.actors(), from, nowNanos);
     broadcast.cancelCovered(theirs, state, from);
-    broadcast.flush(state, nowNanos);
     return learned;
   }
 
@@ -329,7 +324,6 @@ final class PnReplication implements Replication {
     var learned = merge(entries, nowNanos);
     broadcast.onDelta(learned.actors(), duplicates, from, nowNanos);
     broadcast.cancelCovered(entries, state, from);
-    broadcast.flush(state, nowNanos);
     return learned.result();
   }
 

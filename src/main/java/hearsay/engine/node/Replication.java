@@ -70,11 +70,11 @@ sealed interface Replication
   /// Called when a connection attempt fails or the peer is removed.
   default void peerUnreachable(Peer peer) {}
 
-  /// Called when a peer stops being active.
-  default void peerSilent(Peer peer) {}
+  /// Called when a peer becomes suspected, and when it is given up.
+  default void peerSilent(Peer peer, long nowNanos) {}
 
   /// Called when a connection on which the peer was sending has ended.
-  default void incomingEnded(Peer peer) {}
+  default void incomingEnded(Peer peer, long nowNanos) {}
 
   /// Called when the connection to a configured or discovered peer has ended unexpectedly.
   default void connectionLost(Peer peer) {}
@@ -86,11 +86,9 @@ sealed interface Replication
   default void gossipResumed() {}
 
   /// Called after each event.
-  default void finishStep() {}
+  default void finishStep(long nowNanos) {}
 
-  default void tick(long nowNanos) {}
-
-  /// Returns when the next [#tick] is due, or [Long#MAX_VALUE] if none is needed.
+  /// Returns when [#finishStep] must next be called, or [Long#MAX_VALUE] if it has no work.
   default long nextWakeNanos() {
     return Long.MAX_VALUE;
   }

@@ -5,7 +5,7 @@
 /// - Local updates: [LocalOperations], [Incarnation].
 /// - Protocols: [PnReplication], [VersionedReplication], [WholeStateReplication], and [InjectedBug]
 ///   for faulty variants.
-/// - Broadcast: [Broadcast], [BroadcastTree], [Coalescer].
+/// - Broadcast: [Broadcast], [BroadcastTree], [Overlay], [Coalescer].
 /// - Anti-entropy: [AntiEntropyRound], [AntiEntropyTargets], [AntiEntropyThrottle].
 /// - Quorum writes and reads: [Quorums].
 /// - Membership: [PeerView], [hearsay.engine.node.peer.FailureDetector].

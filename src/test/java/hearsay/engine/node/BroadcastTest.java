@@ -11,6 +11,7 @@ import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.quorum.ReplicaSet;
 import hearsay.engine.protocol.Message;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -139,6 +140,28 @@ class BroadcastTest {
     var offer = new Message.Delta(PnCounter.empty());
     var taken = IntStream.of(others).mapToObj(it -> new Event.FrameReceived(address(it), offer));
     assertThat(sentAtOnce(taken.toList())).filteredOn(it -> it.startsWith("graft")).hasSize(2);
+  }
+
+  @Test
+  void aCrowdReplacesPicksThatNeverAnswer() {
+    core = Nodes.node(Rule.PN, 40);
+    var greeted = new ArrayList<String>();
+
+    for (int round = 0; round < 100; round++) {
+      greeted.addAll(step(new Event.Tick()));
+    }
+
+    assertThat(greeted).anyMatch(it -> it.startsWith("graft"));
+  }
+
+  @Test
+  void onlySoManyDiscoveredPeersCanAskForUpdates() {
+    core = Nodes.node(Rule.PN, 1);
+    step(new Event.PeersListed(Nodes.addresses(2, 200)));
+
+    IntStream.rangeClosed(2, 200).forEach(peer -> receive(peer, new Message.Graft(List.of())));
+
+    assertThat(step(new Event.Operate(1, 0))).hasSize(Overlay.MAX_UNCONFIGURED);
   }
 
   /// Makes n2 the parent, and prunes the other links in both directions.

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,7 +22,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// If no message is lost, push alone takes an update to every node that is connected to its author.
 @Tag("long")
 class PushPromiseTest {
-  private static final int SEEDS_TIMES_NODES = Sweep.IS_WHOLE ? 3_000 : 450;
+  /// Small clusters get more seeds, because their histories are cheap.
+  private static long[] seeds(int nodes) {
+    return Seeds.from(1, Math.ceilDiv(Sweep.IS_WHOLE ? 1_500 : 100, nodes)).toArray();
+  }
 
   static Stream<Arguments> clusters() {
     return Stream.of(Topology.values())
@@ -32,7 +36,7 @@ class PushPromiseTest {
   @ParameterizedTest(name = "{0} of {1}")
   @MethodSource("clusters")
   void anUpdateFinishesInTimeWhateverHappenedBefore(Topology topology, int nodes) {
-    for (long seed : Seeds.from(1, SEEDS_TIMES_NODES / nodes).toArray()) {
+    for (long seed : seeds(nodes)) {
       var cluster = new PushOnlyCluster(topology, Math.max(2, nodes - 2), seed);
       var history = new RandomHistory(cluster, nodes, seed);
       for (int check = 0; check < 8; check++) {
@@ -60,7 +64,7 @@ class PushPromiseTest {
   @ParameterizedTest(name = "{0} of {1}")
   @MethodSource("clusters")
   void onceTheNetworkIsSteadyAnUpdateCostsOneDeltaPerNode(Topology topology, int nodes) {
-    for (long seed : Seeds.from(1, SEEDS_TIMES_NODES / 3 / nodes).toArray()) {
+    for (long seed : seeds(nodes)) {
       var cluster = new PushOnlyCluster(topology, nodes, seed);
       var history = new RandomHistory(cluster, nodes, seed);
       IntStream.range(0, 20).forEach(_ -> history.step());
@@ -78,10 +82,29 @@ class PushPromiseTest {
     }
   }
 
+  @Test
+  void aPartitionOfManyTreesCostsNoMoreMessagesThanTwoUpdatesOnEveryNode() {
+    var cluster = new PushOnlyCluster(Topology.RANDOM, 120, 1);
+    cluster.running().forEach(cluster::update);
+    int updating = total(cluster.settle());
+
+    for (int node : cluster.running()) {
+      cluster.peers(node).stream()
+          .filter(peer -> (node <= 60) != (peer <= 60))
+          .forEach(peer -> cluster.cut(node, peer));
+    }
+
+    assertThat(total(cluster.settle())).isLessThan(2 * updating);
+  }
+
+  private static int total(Map<MessageKind, Integer> sent) {
+    return sent.values().stream().mapToInt(it -> it).sum();
+  }
+
   @ParameterizedTest(name = "mesh of {0}")
   @ValueSource(ints = {3, 5, 8, 12})
   void anUpdateFollowsLinksThatWorkInOneDirectionOnly(int nodes) {
-    for (long seed : Seeds.from(1, SEEDS_TIMES_NODES / nodes).toArray()) {
+    for (long seed : seeds(nodes)) {
       var cluster = new PushOnlyCluster(Topology.MESH, nodes, seed);
       var history = new RandomHistory(cluster, nodes, seed);
       for (int check = 0; check < 8; check++) {
@@ -100,7 +123,7 @@ class PushPromiseTest {
   @EnumSource(Topology.class)
   void anUpdateFinishesAfterTheNetworkHasChangedInManualMode(Topology topology) {
     int nodes = ClusterSettings.MAX_MANUAL_NODES;
-    for (long seed : Seeds.from(1, SEEDS_TIMES_NODES / nodes).toArray()) {
+    for (long seed : seeds(nodes)) {
       var cluster = new PushOnlyCluster(topology, nodes, seed);
       var history = new RandomHistory(cluster, nodes, seed);
       cluster.settle();

@@ -19,7 +19,7 @@ public record ScaleSweep(List<Integer> sizes, long seed) {
   public static final int MAX_NODES = 1_000_000;
 
   /// The heap space to allow per node. It covers messages in flight and a safety margin.
-  public static final long BYTES_PER_NODE = 6_500;
+  public static final long BYTES_PER_NODE = 7_000;
 
   /// The total number of nodes to simulate for each cluster size. Small clusters are simulated
   /// repeatedly to approach this total.
