@@ -8,8 +8,10 @@ import hearsay.cluster.MemoryHost;
 import hearsay.cluster.StepRunner;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.Story;
 import hearsay.journal.event.GossipSettings;
+import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.spread.LatestUpdates;
@@ -20,6 +22,7 @@ import hearsay.ui.model.narration.spread.SpreadNarrator;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +34,7 @@ class TreeNarrationTest {
   @Tag("long")
   @ParameterizedTest
   @CsvSource({"50, 1", "30, 3"})
-  void theOriginTellsNoMoreThanItsFanOut(int nodes, int fanout) throws IOException {
+  void theOriginTellsOnlyThoseThatItPushesTo(int nodes, int fanout) throws IOException {
     for (int seed = 1; seed <= 2; seed++) {
       var host = new MemoryHost(seed);
       var gossip = new GossipSettings(fanout, 100, 3);
@@ -39,6 +42,7 @@ class TreeNarrationTest {
       try (var cluster = Cluster.start(settings.withGossip(gossip).withHost(host))) {
         var journal = cluster.journal();
         host.scheduler().await(() -> false, Duration.ofSeconds(3));
+        long begin = journal.end();
         StepRunner.perform(cluster, new Step.Operate("n1", 1));
         assertThat(host.scheduler().await(() -> journal.latest().isAgreed(), Duration.ofMinutes(5)))
             .isTrue();
@@ -48,7 +52,17 @@ class TreeNarrationTest {
                 StatusFollower.at(journal, journal.end(), Optional.empty()).line().orElseThrow();
 
         var spread = line.updates().getFirst();
-        assertThat(spread.directTargets()).as("seed %d", seed).hasSizeBetween(1, fanout);
+        var pushedTo =
+            journal.read(begin, Integer.MAX_VALUE).stream()
+                .flatMap(it ->
+                    it.event() instanceof JournalEvent.FrameSent sent
+                        ? Stream.of(sent)
+                        : Stream.empty())
+                .filter(it -> it.link().from().equals("n1"))
+                .filter(it -> it.message().kind() == MessageKind.DELTA)
+                .map(it -> it.link().to())
+                .toList();
+        assertThat(spread.directTargets()).as("seed %d", seed).isNotEmpty().isSubsetOf(pushedTo);
       }
     }
   }
