@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +27,7 @@ final class BroadcastTree {
 
   /// For each peer, two bits per tree. One object per tree would take a million objects if 1,000
   /// nodes made updates.
-  private final Map<Peer, BitSet> links = new IdentityHashMap<>(PeerSample.SIZE);
+  private final IdentityHashMap<Peer, BitSet> links = new IdentityHashMap<>(PeerSample.SIZE);
 
   /// The trees whose last update came by another way, so that its first delta is not redundant.
   private final BitSet awaited = new BitSet(0);
