@@ -412,7 +412,7 @@ public final class NodeCore {
     replication.peerUnreachable(peer);
     replication.peerSilent(peer, nowNanos);
     replication.peerForgotten(peer);
-    view.drop(peer);
+    view.replace(peer);
     outbox.publish(new NodeObservation.PeerRemoved(peer.address()));
   }
 
@@ -455,7 +455,11 @@ public final class NodeCore {
   private void onUnreachable(Peer peer, Detail reason, long nowNanos) {
     if (peers.markUnreachable(peer)) {
       replication.peerUnreachable(peer);
-      view.drop(peer);
+      var substitute = view.replace(peer);
+      if (substitute != null) {
+        // After a mass failure it may be dead too, and a round would find only one such peer.
+        startAntiEntropy(substitute, nowNanos);
+      }
     }
     recordFailure(peer, reason, nowNanos);
   }
@@ -472,7 +476,7 @@ public final class NodeCore {
       if (!peer.isKnown() && peers.markUnreachable(peer)) {
         replication.peerUnreachable(peer);
       }
-      view.drop(peer);
+      view.replace(peer);
     }
   }
 

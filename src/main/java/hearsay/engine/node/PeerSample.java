@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// A selection of peers to gossip with. It contains all reachable peers if there are few, and a
 /// small random sample otherwise. The sample rarely changes, so connections are reused. With eight
@@ -75,6 +76,15 @@ final class PeerSample {
       var last = sample.stream().filter(member -> member.rank() == lastRank).toList();
       sample.set(sample.indexOf(last.get(random.nextInt(last.size()))), peer);
     }
+  }
+
+  @Nullable Peer replace(Peer peer) {
+    if (!sample.remove(peer) || isComplete()) {
+      return null;
+    }
+    int left = sample.size();
+    fill();
+    return sample.size() > left ? sample.getLast() : null;
   }
 
   void drop(Peer peer) {

@@ -5,6 +5,7 @@ import hearsay.engine.node.peer.PeerTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The peers with which a node runs anti-entropy. Configured and discovered peers form one
 /// [PeerSample]. *Self-announced* peers, which are known only because they sent messages, form
@@ -40,9 +41,9 @@ final class PeerView {
     sampleOf(peer).offer(peer);
   }
 
-  /// Removes the peer. Another takes its place when the view is next used.
-  void drop(Peer peer) {
-    sampleOf(peer).drop(peer);
+  /// Removes the peer and returns its replacement, or null if none is needed or available.
+  @Nullable Peer replace(Peer peer) {
+    return sampleOf(peer).replace(peer);
   }
 
   private PeerSample sampleOf(Peer peer) {

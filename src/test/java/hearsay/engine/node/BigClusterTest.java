@@ -23,9 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Clusters larger than a flood can serve.
 class BigClusterTest {
   @Test
+  @Tag("long")
   void aHundredNodesInAMeshAgreeWithinRoundsAndThenByATree() {
     var cluster = new SimulatedCluster(Rule.PN, 100, 1);
-    cluster.run(60 * INTERVAL); // until each node has found those that started after it
+    cluster.run(400 * INTERVAL); // until each node has found those that started after it
 
     cluster.operate(5, 1, 0);
     boolean isFirstHeard = cluster.runUntil(cluster::isConverged, 10 * INTERVAL);

@@ -338,7 +338,10 @@ class NodeCoreTest {
 
     assertThat(sends(effects))
         .extracting(Effect.Send::message)
-        .containsExactly(new Message.Graft(List.of()), new Message.State(large.state().history()));
+        .satisfiesExactly(
+            it -> assertThat(it).isInstanceOf(Message.Digest.class),
+            it -> assertThat(it).isEqualTo(new Message.Graft(List.of())),
+            it -> assertThat(it).isEqualTo(new Message.State(large.state().history())));
   }
 
   @Test

@@ -39,6 +39,7 @@ class PeerViewTest {
 
     assertThat(view.members()).containsExactly(peer(3), peer(4));
     assertThat(view.contains(peer(2))).isFalse();
+    assertThat(view.replace(peer(2))).isNull();
   }
 
   @Test
@@ -61,9 +62,11 @@ class PeerViewTest {
     var others = List.copyOf(view.members().subList(1, 8));
     peers.markUnreachable(lost);
 
-    view.drop(lost);
+    var substitute = view.replace(lost);
 
-    assertThat(view.members()).hasSize(8).containsAll(others).doesNotContain(lost);
+    assertThat(substitute).isNotNull().isNotSameAs(lost).isNotIn(others);
+    assertThat(view.members()).hasSize(8).containsAll(others).contains(substitute);
+    assertThat(view.replace(lost)).isNull();
   }
 
   @Test
@@ -77,7 +80,7 @@ class PeerViewTest {
         .containsExactlyInAnyOrder(peers.find(address(17)), peer(18), peer(19), peer(20), peer(21));
     peer(18).state = PeerState.GONE;
 
-    view.drop(peer(18));
+    assertThat(view.replace(peer(18))).isNull();
     assertThat(view.members()).hasSize(4);
   }
 
