@@ -160,7 +160,7 @@ final class MessageLayer {
     // The wall clock stands while a message that has waited is on its way.
     ends.setTime(around.isAnimated() && waiting.leaving().isEmpty() ? wallNanos : Long.MAX_VALUE);
     top.draw(surface -> {
-      around.rings().paint(surface, stage.plan(), stage.palette());
+      around.rings().paint(surface, stage);
       ends.paintAftermath(surface, painter);
       marks.paint(surface);
       painter.paintTokens(surface, flights, clusterNanos);

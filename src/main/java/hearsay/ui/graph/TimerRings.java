@@ -3,8 +3,8 @@ package hearsay.ui.graph;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.verdict.Lag;
-import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.graph.flight.LandingStage;
 import hearsay.ui.graph.inside.NodeTimer;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -49,15 +49,17 @@ record TimerRings(Map<String, Double> left, boolean isPull) {
   }
 
   /// Draws each ring on the upper right corner of its card.
-  void paint(Surface surface, CardPlan plan, Palette palette) {
+  void paint(Surface surface, LandingStage stage) {
+    var plan = stage.plan();
+    var palette = stage.palette();
     double em = plan.metrics().em();
     double radius = (isPull ? 1.5 : 0.85) * em;
     double inset = 0.85 * em - 0.75 * radius; // a larger ring grows outwards, to cover no more
     left.forEach((node, part) -> {
       var card = plan.find(node);
       if (card != null) {
-        double x = card.right() - inset;
-        double y = card.y() + inset;
+        double x = Math.min(card.right() - inset, stage.area().right() - radius - 1);
+        double y = Math.max(card.y() + inset, stage.area().y() + radius + 1);
         surface.disc(x, y, radius, palette.surface());
         surface.wedge(x, y, radius, 1 - part, 1, palette.behindEdge());
         surface.disc(x, y, radius - 0.42 * em, palette.surface());

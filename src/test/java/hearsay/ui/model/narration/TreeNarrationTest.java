@@ -80,6 +80,15 @@ class TreeNarrationTest {
   }
 
   @Test
+  void theOriginIsNotSaidToBeTellingANodeWhosePushWasLost() {
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1);
+    story.lose(story.send("n1", "n3")).send("n1", "n2");
+
+    var firstClause = UpdateSummaryTest.told(story).split(";", -1)[0];
+    assertThat(firstClause).isEqualTo(Wording.LAB.text("story.tells", "n1", "n2", 0));
+  }
+
+  @Test
   void theFirstReceiverIsNotSaidToPassOnWhatOthersNowSpread() {
     var story = Story.of(Rule.PN, "n1", "n2", "n3", "n4", "n5").click("n1", 1);
     story.tell("n1", "n2").tell("n2", "n3").tell("n3", "n4").send("n4", "n5");

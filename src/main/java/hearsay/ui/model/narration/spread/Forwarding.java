@@ -66,6 +66,10 @@ final class Forwarding {
         Link::to);
   }
 
+  Set<String> unserved() {
+    return unserved;
+  }
+
   /// Returns the nodes whose broadcast is on its way to a node that lacks the update.
   Set<String> forwarding() {
     return ends(broadcast(), Link::from);

@@ -170,6 +170,9 @@ final class SpreadText {
     recipients.retainAll(others);
     recipients.removeAll(waiting);
     recipients.removeAll(beingRepaired);
+    if (spread.cost().lost() > 0) {
+      recipients.removeAll(forwarding.unserved());
+    }
     if (recipients.isEmpty()) {
       return switch (now.rule().type()) {
         case PN, VERSIONED, CUSTOM_COUNTER -> sentence("story.counted", originName);
