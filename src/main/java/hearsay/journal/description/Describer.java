@@ -102,7 +102,7 @@ record Describer(Replicas replicas, boolean isAligned) {
     var cells =
         dots.stream()
             .filter(dot -> dot.item() == item)
-            .map(dot -> Cell.of(CartText.dot(dot, replicas), Replicas.colour(dot.replica().name())))
+            .map(dot -> Cell.of(CartText.dot(dot, replicas), replicas.colour(dot.replica())))
             .toList();
     var name = CartNames.item(item);
     return new Row(Kind.DOTS, ROWS.get("dots", name), name, cells);

@@ -1,5 +1,6 @@
 package hearsay.journal.description;
 
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
@@ -44,8 +45,6 @@ public record Description(String value, List<Row> rows) {
     ENTRIES,
     /// The same, where they are too many for a row.
     BAR,
-    /// The slices of a state, which a card shows in a cluster that is too large for entries.
-    PROGRESS,
     /// None: the label is a version number.
     VERSION,
     /// None: the label says it all.
@@ -128,7 +127,7 @@ public record Description(String value, List<Row> rows) {
         case ENTRIES, BAR -> String.join(", ", texts()).replace(":", ": ");
         case PRINTED -> label + ": " + PrintedText.excerpt(content());
         case BUFFERED, OPERATION, DELIVERED -> joined(" ", label, content());
-        case PROGRESS, VERSION, TEXT, WARNING, SIBLING, SEEN, DOTS ->
+        case VERSION, TEXT, WARNING, SIBLING, SEEN, DOTS ->
             joined(": ", label, content());
       };
     }
@@ -143,7 +142,7 @@ public record Description(String value, List<Row> rows) {
             case SEEN -> List.of(text.isEmpty() ? "" : brief + " (" + text + ")");
             case BUFFERED -> List.of(ROWS.get("buffered", brief + " " + text));
             case WARNING -> List.of(brief);
-            case ENTRIES, BAR, PROGRESS, VERSION, TEXT, DOTS, DELIVERED, OPERATION ->
+            case ENTRIES, BAR, VERSION, TEXT, DOTS, DELIVERED, OPERATION ->
                 List.of(joined(" ", brief, text));
           };
       return lines.stream().filter(line -> !line.isBlank()).toList();
@@ -171,7 +170,7 @@ public record Description(String value, List<Row> rows) {
     public static final int EMPTY = -1;
 
     /// The colour of a figure that belongs to no particular node.
-    public static final int NEUTRAL = -2;
+    public static final int NEUTRAL = AuthorColours.NONE;
 
     /// The colour of the reply to a quorum request.
     public static final int REPLY = -3;
@@ -192,12 +191,16 @@ public record Description(String value, List<Row> rows) {
       return new Cell(other, figure, colour, updates, replica, marks);
     }
 
+    public Cell coloured(int other) {
+      return new Cell(label, figure, other, updates, replica, marks);
+    }
+
     public boolean is(Mark mark) {
       return marks.contains(mark);
     }
 
     public boolean isEmpty() {
-      return colour == EMPTY;
+      return colour == EMPTY || (replica != null && updates == 0);
     }
 
     public String text() {

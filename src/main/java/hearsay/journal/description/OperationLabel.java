@@ -19,7 +19,7 @@ public record OperationLabel(String name, String amount, String vector, int colo
         all.name(operation).orElse(replicas.label(operation.author()) + "·" + operation.number()),
         NodeNames.signed(operation.tally()),
         vector(operation.vector(), all),
-        Replicas.colour(operation.author().name()));
+        replicas.colour(operation.author()));
   }
 
   public static String vector(PnCounter vector, Broadcasts all) {

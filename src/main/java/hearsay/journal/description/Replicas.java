@@ -1,5 +1,7 @@
 package hearsay.journal.description;
 
+import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
@@ -21,22 +23,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The replicas of one snapshot, which give the entries of states and messages their labels,
 /// colours and order. Instances are immutable; create one per snapshot and reuse it.
 public final class Replicas {
-  public static final int COLOURS = 8;
+  public static final int COLOURS = AuthorColours.COUNT;
   public static final int MAX_ROW_ENTRIES = 8;
 
   /// Entries are not drawn in a cluster with more nodes or entries than these limits.
   public static final int MAX_BAR_NODES = 24;
 
   private static final int MAX_BAR_ENTRIES = 256;
-
-  private static final Pattern NUMBERED = Pattern.compile("\\D*(\\d{1,9})");
 
   /// The index of each replica among the incarnations of its node; absent if there is only one.
   private final Map<ActorId, Integer> incarnations;
@@ -121,13 +120,27 @@ public final class Replicas {
     return Collections.unmodifiableMap(indexes);
   }
 
-  /// Returns a node's colour index, which is less than [#COLOURS]. It depends only on the display
-  /// name, so it is the same at all times and in every cluster. n1 to n8 have distinct colours.
   public static int colour(String displayName) {
-    var numbered = NUMBERED.matcher(displayName);
-    return Math.floorMod(
-        numbered.matches() ? Integer.parseInt(numbered.group(1)) - 1 : displayName.hashCode(),
-        COLOURS);
+    return AuthorColours.usual(displayName);
+  }
+
+  /// Returns the index of a replica's colour, or [Description.Cell#NEUTRAL].
+  public int colour(ActorId replica) {
+    return snapshot.colour(replica.name());
+  }
+
+  /// Returns the colour of the update that a message brings to the state `held`.
+  public int colour(InFlightMessage flight, ReplicaState held) {
+    return colour(snapshot.knowledge().author(flight, held));
+  }
+
+  /// Returns the colour of the update that the state `held` gives up for a message's.
+  public int replacedColour(InFlightMessage flight, ReplicaState held) {
+    return colour(snapshot.knowledge().replacedAuthor(flight, held));
+  }
+
+  private int colour(Optional<String> author) {
+    return author.map(snapshot::colour).orElse(Description.Cell.NEUTRAL);
   }
 
   public ProcessNames names() {
@@ -208,7 +221,7 @@ public final class Replicas {
 
   private Entry entry(ActorId actor, Tally tally) {
     return new Entry(
-        actor, label(actor), colour(actor.name()), tally.increments(), tally.decrements());
+        actor, label(actor), colour(actor), tally.increments(), tally.decrements());
   }
 
   private Comparator<ActorId> order() {

@@ -167,9 +167,16 @@ public record Lineages(
   /// Returns the operations that the node's current state included when the node reached it, before
   /// it was [#agreed] with equal states.
   public OperationSet firstHeldBy(String node) {
-    var known = nodeOrNew(node);
-    var first = known.recent().stream().filter(it -> it.state().equals(known.state())).findFirst();
-    return resolve(first.orElseThrow().lineage()).operations();
+    return firstHeldBy(node, nodeOrNew(node).state());
+  }
+
+  /// Like the other overload, for one of the node's recent states. It is empty for any other.
+  public OperationSet firstHeldBy(String node, VersionedCounter state) {
+    return nodeOrNew(node).recent().stream()
+        .filter(it -> it.state().equals(state))
+        .findFirst()
+        .map(it -> resolve(it.lineage()).operations())
+        .orElse(OperationSet.EMPTY);
   }
 
   /// Returns the operations that the node has made, or of which a message has told it.

@@ -1,5 +1,6 @@
 package hearsay.journal.event;
 
+import java.math.BigInteger;
 import static hearsay.base.contract.Contract.require;
 
 import java.util.BitSet;
@@ -73,6 +74,14 @@ public final class OperationSet {
 
   public OperationSet intersection(OperationSet other) {
     return combine(other, BitSet::and);
+  }
+
+  /// Returns the `count` lowest numbers, or all if there are fewer.
+  public OperationSet lowest(BigInteger count) {
+    if (count.compareTo(BigInteger.valueOf(size())) >= 0) {
+      return this;
+    }
+    return of(bits.get(0, bits.stream().skip(count.longValue()).findFirst().orElseThrow()));
   }
 
   /// Whether this set sorts before `other`. The lowest number that is in only one of the two sets

@@ -38,7 +38,7 @@ record RecordingHeader(
 
   /// The format version that is written. Raise it when the format gains something, so that an older
   /// release says that the file is newer instead of calling it damaged.
-  static final int VERSION = 18;
+  static final int VERSION = 19;
 
   RecordingHeader {
     bookmarks = List.copyOf(bookmarks);

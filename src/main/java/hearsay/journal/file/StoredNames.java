@@ -1,5 +1,7 @@
 package hearsay.journal.file;
 
+import hearsay.journal.snapshot.AuthorColours;
+import hearsay.journal.snapshot.RecentUpdates;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
@@ -327,7 +329,9 @@ public final class StoredNames {
     members(
         ClusterSnapshot.class,
         "position atNanos rule topology hopNanos clockRate isPaused nodes links flights "
-            + "environment operations reachability requests rounds");
+            + "environment operations reachability requests rounds recent");
+    members(RecentUpdates.class, "agreed all firstNumber agreedCount authors colours");
+    members(AuthorColours.class, "owners");
     members(
         NodeSnapshot.class,
         "name address actor lifecycle state told happening happenedAtNanos lastRoundAtNanos"

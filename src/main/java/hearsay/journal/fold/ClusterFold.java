@@ -1,5 +1,7 @@
 package hearsay.journal.fold;
 
+import hearsay.engine.crdt.ActorId;
+import hearsay.journal.snapshot.RecentUpdates;
 import static java.util.stream.Collectors.toMap;
 
 import hearsay.base.text.Detail;
@@ -54,6 +56,7 @@ public final class ClusterFold {
   private Reachability reachability;
   private @Nullable RequestFold requests;
   private @Nullable GossipFold gossip;
+  private @Nullable RecentUpdates recent;
 
   private ClusterFold(ClusterSnapshot start) {
     position = start.position();
@@ -71,6 +74,7 @@ public final class ClusterFold {
     reachability = start.reachability();
     requests = start.trackedRequests() == null ? null : new RequestFold(start.requests());
     gossip = start.trackedRounds() == null ? null : new GossipFold(start.rounds());
+    recent = start.trackedUpdates();
   }
 
   /// Returns a snapshot with the entry applied. Many entries are faster to apply at once.
@@ -108,7 +112,8 @@ public final class ClusterFold {
         operations.ledger(),
         reachability,
         requests == null ? null : requests.requests(),
-        gossip == null ? null : gossip.rounds());
+        gossip == null ? null : gossip.rounds(),
+        recent);
   }
 
   @SuppressWarnings("ReferenceEquality") // an unchanged value is the same instance
@@ -233,6 +238,7 @@ public final class ClusterFold {
     reachability = Reachability.EMPTY;
     requests = null;
     gossip = null;
+    recent = null;
   }
 
   private void continued(JournalEvent.Continued event) {
@@ -324,6 +330,7 @@ public final class ClusterFold {
       return;
     }
     operations.markSettled();
+    addRecent(node.actor(), event.after().history());
     boolean wasClicked = operations.hasPendingRequest(event.node());
     operations.applied(event, node.actor(), atNanos);
     nodes.changed(event.node(), event.after());
@@ -345,6 +352,24 @@ public final class ClusterFold {
         || operations.isHidden(node.actor(), event.after(), nodes)) {
       updateLosses();
     }
+  }
+
+  /// Notes an update, before any node's state has it.
+  private void addRecent(ActorId author, PnCounter after) {
+    var all = nodes.nodes();
+    // Taking a snapshot is slow, and while the states differ, the answer is known.
+    if (recent == null || NodeSnapshot.areAgreed(all.values())) {
+      var now = snapshot();
+      recent = now.recentUpdates().endedIfAgreed(now);
+    }
+    recent = recent.with(author.name(), PnCounter.of(author, after.tally(author)), all.keySet());
+  }
+
+  /// The updates of an external node become known when they arrive.
+  private void addRecent(JournalEvent.FrameDelivered arrival) {
+    var after = arrival.after().history();
+    var known = arrival.before().history().merge(snapshot().recentUpdates().all());
+    after.deltaSince(known).forEach((author, _) -> addRecent(author, after));
   }
 
   private Stream<PnCounter> histories() {
@@ -418,6 +443,9 @@ public final class ClusterFold {
       case PnCounter _, WholeState _ -> {} // the state itself tells what the node has seen
     }
     if (changedState) {
+      if (nodes.isExternal(event.link().from())) {
+        addRecent(event);
+      }
       nodes.changed(to, event.after(), NodeActivityText.received(event.link().from()), atNanos);
       environment.stateChanged(to);
     } else if (event.reception() == Reception.BUFFERED) {

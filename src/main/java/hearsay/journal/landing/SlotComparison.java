@@ -15,7 +15,6 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// Two numbers that a counter compares when a message lands, in the current language.
 ///
@@ -30,20 +29,20 @@ public record SlotComparison(Cell offered, Cell held, int order, boolean isDecre
   /// itself has news, its other entries are left out. Only the built-in counters compare numbers.
   public static List<SlotComparison> of(Landing landing, Replicas replicas) {
     return switch (landing.held()) {
-      case VersionedCounter own -> versions(LostUpdates.carried(landing.message()), own);
+      case VersionedCounter own -> versions(landing, own, replicas);
       case PnCounter own ->
           replicas.hasCorrectMerge() ? entries(landing, own, replicas) : List.of();
       case WholeState _ -> List.of();
     };
   }
 
-  private static List<SlotComparison> versions(
-      @Nullable VersionedCounter offered, VersionedCounter own) {
+  private static List<SlotComparison> versions(Landing landing, VersionedCounter own, Replicas replicas) {
+    var offered = LostUpdates.carried(landing.message());
     return offered == null
         ? List.of()
         : List.of(
             new SlotComparison(
-                cell(offered), cell(own), offered.version().compareTo(own.version()), false));
+                cell(offered).coloured(replicas.colour(landing.flight(), own)), cell(own), offered.version().compareTo(own.version()), false));
   }
 
   private static List<SlotComparison> entries(Landing landing, PnCounter own, Replicas replicas) {

@@ -56,7 +56,7 @@ record StateRows(Merge merge, Replicas replicas) {
       case PRINTED ->
           Stream.of(new Cell(PrintedText.line(row.content(), MAX_PRINTED_CHARACTERS), Fate.OPEN))
               .filter(it -> !it.text().isEmpty());
-      case ENTRIES, BAR, PROGRESS, WARNING, SEEN, DELIVERED, BUFFERED, OPERATION ->
+      case ENTRIES, BAR, WARNING, SEEN, DELIVERED, BUFFERED, OPERATION ->
           row.lines().stream().map(line -> new Cell(line, Fate.OPEN));
     };
   }

@@ -50,6 +50,7 @@ import org.pcollections.PVector;
 /// @param flights the frames that were sent and are not yet delivered or lost
 /// @param trackedRequests null until the first read or change of consistency; see [#requests]
 /// @param trackedRounds null until the nodes first gossip in rounds; see [#rounds]
+/// @param trackedUpdates null until the first update; see [#recentUpdates]
 public record ClusterSnapshot(
     long position,
     long atNanos,
@@ -65,7 +66,8 @@ public record ClusterSnapshot(
     OperationLedger operations,
     Reachability reachability,
     @Nullable Requests trackedRequests,
-    @Nullable GossipRounds trackedRounds) {
+    @Nullable GossipRounds trackedRounds,
+    @Nullable RecentUpdates trackedUpdates) {
 
   public static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -85,7 +87,7 @@ public record ClusterSnapshot(
           OperationLedger.EMPTY,
           Reachability.EMPTY,
           null,
-          null);
+          null, null);
 
   /// Returns the name of a [custom][Rule#isCustom] rule, or an empty string for a built-in one.
   public String ruleName() {
@@ -140,7 +142,7 @@ public record ClusterSnapshot(
         operations,
         reachability,
         trackedRequests,
-        trackedRounds);
+        trackedRounds, trackedUpdates);
   }
 
   /// Returns a node's display name. An external node is shown by its address if it has not reported
@@ -456,6 +458,15 @@ public record ClusterSnapshot(
               .max(Comparator.comparing(CounterState::version))
               .orElse(new VersionedCounter(0, 0));
     };
+  }
+
+  public RecentUpdates recentUpdates() {
+    return trackedUpdates == null ? RecentUpdates.NONE : trackedUpdates;
+  }
+
+  /// Returns the colour of a node and its updates, or [AuthorColours#NONE].
+  public int colour(String displayName) {
+    return recentUpdates().colours().of(displayName, nodes.size());
   }
 
   public GossipRounds rounds() {

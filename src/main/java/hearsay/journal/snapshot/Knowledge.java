@@ -1,5 +1,6 @@
 package hearsay.journal.snapshot;
 
+import hearsay.journal.event.OperationSet;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
@@ -50,6 +51,44 @@ public record Knowledge(ClusterSnapshot snapshot) {
             new UpdateSet(
                 PnOperations.carried(flight.message()),
                 lineages().resolve(flight.lineage()).operations()));
+  }
+
+  /// Returns the author of an update that a message brings to the state `held`, a recent one if
+  /// there is any. For a versioned counter, that is the author of the state's last update.
+  public Optional<String> author(InFlightMessage flight, ReplicaState held) {
+    if (!snapshot.rule().type().hasHistory()) {
+      return lastAuthor(sentIn(flight));
+    }
+    var news = PnOperations.carried(flight.message()).deltaSince(held.history());
+    var recent = news.deltaSince(snapshot.recentUpdates().agreed());
+    return Stream.of(recent, news)
+        .filter(it -> !it.isEmpty())
+        .map(it -> it.actorAt(0).name())
+        .findFirst()
+        .or(() -> flight.message().operations().stream().map(it -> it.author().name()).findFirst());
+  }
+
+  /// Returns the author of the last update that a versioned counter gives up for a message's state.
+  public Optional<String> replacedAuthor(InFlightMessage flight, ReplicaState held) {
+    return switch (held) {
+      case VersionedCounter own ->
+          lastAuthor(
+              lineages().firstHeldBy(flight.link().to(), own).minus(sentIn(flight)));
+      case PnCounter _, WholeState _ -> Optional.empty();
+    };
+  }
+
+  /// Unlike a flight's lineage, this still tells tied states apart after they have met.
+  private OperationSet sentIn(InFlightMessage flight) {
+    var state = LostUpdates.carried(flight.message());
+    return state == null ? OperationSet.EMPTY : lineages().firstHeldBy(flight.link().from(), state);
+  }
+
+  private Optional<String> lastAuthor(OperationSet updates) {
+    return lineages().byOrigin().entrySet().stream()
+        .filter(it -> !updates.isEmpty() && it.getValue().contains(updates.last()))
+        .map(Map.Entry::getKey)
+        .findAny();
   }
 
   public UpdateSet acknowledged() {

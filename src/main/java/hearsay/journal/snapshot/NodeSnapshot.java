@@ -85,7 +85,7 @@ public record NodeSnapshot(
     return NodeActivityText.sender(activity);
   }
 
-  static boolean areAgreed(Collection<NodeSnapshot> nodes) {
+  public static boolean areAgreed(Collection<NodeSnapshot> nodes) {
     return nodes.stream()
             .filter(NodeSnapshot::isRunning)
             .map(node -> node.state().hash())

@@ -13,16 +13,6 @@ public final class Argb {
     return alpha << 24 | (argb & 0xFFFFFF);
   }
 
-  /// Blends two opaque colours. A `share` of 1 gives `argb`, and 0 gives `base`.
-  static int mixed(int argb, int base, double share) {
-    int mix = 0xFF000000;
-    for (int shift = 0; shift < 24; shift += 8) {
-      double channel = share * ((argb >> shift) & 0xFF) + (1 - share) * ((base >> shift) & 0xFF);
-      mix |= (int) Math.round(channel) << shift;
-    }
-    return mix;
-  }
-
   /// Returns a colour as `#rrggbb`, without its alpha.
   public static String css(int argb) {
     return "#%06x".formatted(argb & 0xFFFFFF);

@@ -62,12 +62,21 @@ public record Palette(
   };
 
   private static final int[] NODES_LIGHT = {
-    0xFF0057B1, 0xFF2C571D, 0xFF591AC5, 0xFF017EA3, 0xFFB81F87, 0xFF142A56, 0xFF5D112C, 0xFF7C5CE0
-  };
+0xFF0055AF, 0xFF825A00, 0xFF3C6E2D, 0xFFB91E87, 0xFF007DA5, 0xFF5A19C3, 0xFF781423, 0xFF4B4B0A
+};
 
   private static final int[] NODES_DARK = {
-    0xFF48A4EE, 0xFFB4FF99, 0xFF9472FF, 0xFF6EF2F2, 0xFFE375BB, 0xFFCABDFF, 0xFFBB8194, 0xFF84B0D6
-  };
+0xFF82B4FA, 0xFFFFD746, 0xFFAAF08C, 0xFFF59BD7, 0xFF6EEBFA, 0xFFA096FF, 0xFFF5968C, 0xFFC8C846
+};
+
+  /// The same hues for the bands of a card, on which ink can be read.
+  private static final int[] BANDS_LIGHT = {
+0xFF87B9FF, 0xFFF0C350, 0xFFA0E68C, 0xFFFFC3E1, 0xFF55DCFF, 0xFFC3AADC, 0xFFF09B96, 0xFFBEB95A
+};
+
+  private static final int[] BANDS_DARK = {
+0xFF375FB9, 0xFF78640F, 0xFF007332, 0xFF964187, 0xFF005064, 0xFF5A328C, 0xFF693C3C, 0xFF4B4B00
+};
 
   /// The hues of the sides of a partition.
   private static final int[] SIDES_LIGHT = {
@@ -85,10 +94,17 @@ public record Palette(
     return isDark ? DARK : LIGHT;
   }
 
-  /// The colour of the node with this zero-based index. Colours repeat, so always show the name
-  /// too.
+  /// The colour of the node with this index, which is ink for a negative one.
   public int node(int index) {
-    return (isDark() ? NODES_DARK : NODES_LIGHT)[Math.floorMod(index, NODE_COLORS)];
+    return index < 0 ? ink : (isDark() ? NODES_DARK : NODES_LIGHT)[index % NODE_COLORS];
+  }
+
+  /// The colour of a card's band for the author with this index, which is grey for a negative one.
+  public int band(int index) {
+    if (index < 0) {
+      return isDark() ? 0xFF59636E : 0xFFAAB2BC;
+    }
+    return (isDark() ? BANDS_DARK : BANDS_LIGHT)[index];
   }
 
   /// The colour of text on any node colour.
@@ -127,15 +143,9 @@ public record Palette(
     return hop(isDark() ? 2 : 1);
   }
 
-  /// The colour of the style of gossip with this index: that of its curve, its heading and the
-  /// nodes that heard first.
+  /// The colour of the style of gossip with this index: that of its curve and its heading.
   public int gossip(int index) {
     return (isDark() ? GOSSIP_DARK : GOSSIP_LIGHT)[index];
-  }
-
-  /// Returns a style's colour at a `strength` from 0, which is the colour of a card, to 1.
-  public int gossip(int index, double strength) {
-    return Argb.mixed(gossip(index), surface, strength);
   }
 
   public int cutText() {

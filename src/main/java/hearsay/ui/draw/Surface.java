@@ -43,6 +43,20 @@ public interface Surface {
       double thickness,
       int argb);
 
+  /// Fills a rectangle with a radius for each corner. Its edges need not be smooth, so draw it
+  /// inside an outline.
+  default void rounded(double x, double y, double width, double height, Corners radii, int argb) {
+    for (double row = Math.rint(y); row < Math.rint(y + height); row++) {
+      double down = Math.max(0, row + 0.5 - y);
+      double up = Math.max(0, y + height - row - 0.5);
+      double left = Corners.inset(radii.topLeft(), down) + Corners.inset(radii.bottomLeft(), up);
+      double right = Corners.inset(radii.topRight(), down) + Corners.inset(radii.bottomRight(), up);
+      if (left + right < width) {
+        fill(x + left, row, width - left - right, 1, argb);
+      }
+    }
+  }
+
   /// Draws a straight line with butt caps.
   void line(double x1, double y1, double x2, double y2, double thickness, int argb);
 

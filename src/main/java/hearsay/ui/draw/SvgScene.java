@@ -124,42 +124,14 @@ public final class SvgScene {
               width / bounds.getWidth(),
               height / bounds.getHeight());
     }
+    var corners =
+        new Corners(
+            radii.getTopLeftHorizontalRadius(),
+            radii.getTopRightHorizontalRadius(),
+            radii.getBottomRightHorizontalRadius(),
+            radii.getBottomLeftHorizontalRadius());
     return svg.path(
-        box(left + within, top + within, width - 2 * within, height - 2 * within, radii, within));
-  }
-
-  /// The SVG path of a rectangle with per-corner radii, which are scaled down if they do not fit.
-  private static String box(
-      double x, double y, double width, double height, CornerRadii radii, double within) {
-    double[] corners = {
-      radii.getTopLeftHorizontalRadius(),
-      radii.getTopRightHorizontalRadius(),
-      radii.getBottomRightHorizontalRadius(),
-      radii.getBottomLeftHorizontalRadius()
-    };
-    var fit = 1.0;
-    for (var i = 0; i < corners.length; i++) {
-      var side = (i % 2 == 0 ? width : height) + 2 * within;
-      fit = Math.min(fit, side / Math.max(side, corners[i] + corners[(i + 1) % corners.length]));
-    }
-    for (var i = 0; i < corners.length; i++) {
-      corners[i] = Math.max(0, fit * corners[i] - within);
-    }
-    var right = x + width;
-    var bottom = y + height;
-    return format("M%s %sH%s", x + corners[0], y, right - corners[1])
-        + arc(corners[1], right, y + corners[1])
-        + format("V%s", bottom - corners[2])
-        + arc(corners[2], right - corners[2], bottom)
-        + format("H%s", x + corners[3])
-        + arc(corners[3], x, bottom - corners[3])
-        + format("V%s", y + corners[0])
-        + arc(corners[0], x + corners[0], y)
-        + "Z";
-  }
-
-  private static String arc(double radius, double x, double y) {
-    return radius == 0 ? "" : format("A%s %s 0 0 1 %s %s", radius, radius, x, y);
+        corners.path(left + within, top + within, width - 2 * within, height - 2 * within, within));
   }
 
   private void shape(Shape shape, double x, double y) {

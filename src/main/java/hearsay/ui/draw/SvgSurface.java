@@ -110,6 +110,11 @@ public final class SvgSurface implements Surface {
     }
   }
 
+  @Override
+  public void rounded(double x, double y, double width, double height, Corners radii, int argb) {
+    path(radii.path(x, y, width, height, 0)).paint("fill", argb).end();
+  }
+
   private SvgSurface rectangle(double x, double y, double width, double height) {
     out.append("<rect");
     return number("x", x).number("y", y).number("width", width).number("height", height);

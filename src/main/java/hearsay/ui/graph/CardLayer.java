@@ -1,5 +1,6 @@
 package hearsay.ui.graph;
 
+import hearsay.ui.draw.Palette;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.merge.ShownSides;
@@ -21,7 +22,7 @@ import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Highlights;
-import hearsay.ui.graph.model.Shades;
+import hearsay.ui.graph.model.HeardRounds;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.ShownPage;
@@ -51,7 +52,7 @@ final class CardLayer {
   final NameTags tags;
 
   private @Nullable OpenedCards opened;
-  private final Shades shades = new Shades();
+  private final HeardRounds heard = new HeardRounds();
   private Lag lag = Lag.NONE;
   private ClusterSnapshot lagOrigin = ClusterSnapshot.EMPTY;
 
@@ -191,8 +192,7 @@ final class CardLayer {
         .map(NodeCard.class::cast);
   }
 
-  /// Updates the cards, and returns whether they are shown as converged.
-  boolean show(ShownMoment now, ShownSides sides, CardPlan plan, Highlights highlights) {
+  void show(ShownMoment now, ShownSides sides, CardPlan plan, Highlights highlights) {
     var groups = now.snapshot().external().addToGroups(now.snapshot().groups());
     var journal = model.timeline().journal();
     var marks =
@@ -204,7 +204,7 @@ final class CardLayer {
                     now.timerNanos(),
                     new ShownPage(model.lessons().viewProperty().get()).highlightedEntries())
                 .withClock(journal.clockMillis(now.snapshot(), now.wallNanos() / 1_000_000))
-                .withShades(shades.at(journal, now.snapshot()))
+                .withHeard(heard.at(journal, now.snapshot()))
                 .withLag(lag(sides, Concealed.PROGRESS));
     var uiState =
         new CardModels.UiState(
@@ -220,16 +220,13 @@ final class CardLayer {
             now.snapshot(), groups, plan.collapsed(), uiState, highlights, now.timerNanos());
     var concealed = model.presentation().get().concealed();
     models.replaceAll((_, card) -> card.without(concealed));
-    var isPredicting = concealed.contains(Concealed.CONCLUSIONS);
-    var isAgreed = !isPredicting && CardModels.isConverged(now.snapshot());
-    cards.show(models, plan, isAgreed);
+    cards.show(models, plan);
     answers.show(plan);
     tags.show(plan);
-    popover.show(models, plan, TextSize.of(model.appearance()).preferred());
+    popover.show(models, plan, TextSize.of(model.appearance()).preferred(), Palette.of(model.appearance().darkProperty().get()));
     var lowerParts = opened;
     if (lowerParts != null) {
       allCards().forEach(card -> lowerParts.fill(card, now));
     }
-    return isAgreed;
   }
 }

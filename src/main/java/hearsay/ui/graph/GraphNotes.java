@@ -3,7 +3,6 @@ package hearsay.ui.graph;
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
 import hearsay.journal.snapshot.ClusterSnapshot;
-import hearsay.journal.verdict.Settling;
 import hearsay.ui.control.LocalizedBindings;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.draw.TextSize;
@@ -85,11 +84,7 @@ final class GraphNotes extends HBox {
   void showLegend(
       Journal journal, ClusterSnapshot now, ShownMessages shown, Presentation presentation) {
     var isSetupHidden = presentation.hides(Concealed.STATE);
-    Settling.finishedCurve(now)
-        .filter(_ -> !presentation.hides(Concealed.PROGRESS))
-        .ifPresentOrElse(
-            curve -> legend.showResult(curve, now),
-            () -> legend.show(seen.drawn(now, journal, shown), now, isSetupHidden));
+    legend.show(seen.drawn(now, journal, shown), now, isSetupHidden);
   }
 
   /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.

@@ -70,9 +70,6 @@ import org.jspecify.annotations.Nullable;
 /// Layout, links and groups are expensive to compute, so they are recomputed only when they may
 /// have changed. JavaFX thread only.
 public final class GraphView extends Region {
-  /// The CSS pseudo-class that turns tiny cards without a value green after convergence.
-  private static final PseudoClass AGREED = PseudoClass.getPseudoClass("agreed");
-
   /// The CSS pseudo-class that dims the + and − buttons. The buttons stay enabled, so that a click
   /// can show why updates are not allowed.
   private static final PseudoClass UPDATES_LOCKED = PseudoClass.getPseudoClass("updates-locked");
@@ -545,7 +542,7 @@ public final class GraphView extends Region {
                 .orElse(List.of()),
             selectionState.highlightProperty().get(),
             model.timeline().times()::preciseText);
-    pseudoClassStateChanged(AGREED, nodes.show(now, recovery.sides(), plan, highlights));
+    nodes.show(now, recovery.sides(), plan, highlights);
     messages.forgetPlaces();
     if (updateSides() || (band != null && !now.snapshot().awaitingPeers().isEmpty())) {
       paintLinks();

@@ -181,11 +181,11 @@ class BrokenSessionTest {
         Arguments.of(
             "\"session\"", "\"lesson\"", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
-            "\"version\":18",
-            "\"version\":19,\"x\":[{}]",
-            RECORDING.text("line", "1", RECORDING.text("newer", "19", "18"))),
+            "\"version\":19",
+            "\"version\":20,\"x\":[{}]",
+            RECORDING.text("line", "1", RECORDING.text("newer", "20", "19"))),
         Arguments.of(
-            "\"version\":18,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
+            "\"version\":19,", "", RECORDING.text("line", "1", RECORDING.text("no_session"))),
         Arguments.of(
             "\"rule\":\"PN\"",
             "\"rule\":\"XX\"",

@@ -110,8 +110,8 @@ class RoundTripTest {
     var marks = List.of(new Bookmark(0, "begin"), Bookmark.of(1, "as long as it takes ".repeat(9)));
     var noted = new Recording(plain.journal(), marks, Map.of(), 0);
 
-    assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":18");
-    assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":18");
+    assertThat(SessionFixtures.lines(plain).getFirst()).contains("\"version\":19");
+    assertThat(SessionFixtures.lines(noted).getFirst()).contains("\"version\":19");
     assertThat(SessionFixtures.read(SessionFixtures.packed(noted)).bookmarks()).isEqualTo(marks);
   }
 
@@ -125,7 +125,7 @@ class RoundTripTest {
             .toList();
     var lines =
         unseated.stream()
-            .map(line -> line.replace("\"version\":18", "\"version\":1"))
+            .map(line -> line.replace("\"version\":19", "\"version\":1"))
             .map(line -> line.replaceFirst(",\"originMillis\":\\d+", ""))
             .map(line ->
                 line.startsWith("{\"base\"")

@@ -59,19 +59,8 @@ class RaceOnScreenTest {
   }
 
   @Test
-  void discsTooSmallForTheirValuesKeepTheirShades() {
-    lab.run(() -> lab.stage().setHeight(740));
-    lab.run(() -> lab.viewModel().verdict().whyShownProperty().set(true));
-    lab.until(() -> lab.isShown(".tiny-body.without-value"));
-
-    lab.until(() ->
-        fill(graphs().getFirst()).equals(colour(GossipStyle.PUSH))
-            && fill(graphs().getLast()).equals(colour(GossipStyle.PULL)));
-  }
-
-  @Test
   void noNoteOnHiddenLinksTakesTheRoomOfTheLegend() {
-    lab.until(() -> lab.isShown(".legend-shades"));
+    lab.until(() -> lab.isShown(".legend-fill"));
 
     assertThat(lab.onFx(() -> lab.isShown("#links-shown"))).isFalse();
   }
@@ -91,16 +80,6 @@ class RaceOnScreenTest {
         .sorted(Comparator.comparing(Node::getId))
         .map(it -> new Point2D(it.getLayoutX(), it.getLayoutY()))
         .toList();
-  }
-
-  private static Paint fill(Node graph) {
-    return ((Region) graph.lookup("#open-n1")).getBackground().getFills().getLast().getFill();
-  }
-
-  private Paint colour(GossipStyle style) {
-    return Argb.color(
-        Palette.of(lab.viewModel().appearance().darkProperty().get())
-            .gossip(ShownCurve.colour(style)));
   }
 
   private String largestText() {

@@ -94,22 +94,6 @@ class SilentWindowTest {
     assertThat(warnings).isEmpty();
   }
 
-  @Test
-  void cardsThatLoseTheShadeOfTheirRoundWarnOfNothing() {
-    var model = lab.viewModel();
-    lab.run(() -> model.choice().gossip().changeMode(_ -> new GossipMode(GossipStyle.PUSH, 1, 1)));
-    lab.until(() -> !model.isBusy());
-    lab.increment();
-    lab.until(() -> !lab.stage().getScene().getRoot().lookupAll(".card:heard .role").isEmpty());
-    awaitFrames();
-
-    lab.run(() -> model.choice().gossip().changeMode(_ -> GossipMode.of(GossipStyle.PULL)));
-    lab.until(() -> !model.isBusy());
-    awaitFrames();
-
-    assertThat(warnings).isEmpty();
-  }
-
   private void switchLanguagesAndThemes() {
     var appearance = lab.viewModel().appearance();
     for (var language : Language.ALL) {

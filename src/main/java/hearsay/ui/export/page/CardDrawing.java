@@ -97,9 +97,11 @@ final class CardDrawing {
 
   private CardSlots draw(Markup svg, CardState state) {
     var slots = new CardSlots(new Box(0, 0, width, shape.metrics.faceHeight()));
-    double radius =
-        !isTiny ? 0.7 * em : state.role() == GossipRole.STOPPED ? 2 : shape.metrics.corner();
-    svg.rectangle("card", new Box(0, 0, width, shape.metrics.memoryHeight()), radius);
+    double radius = state.role().corner(isTiny ? shape.metrics.corner() : 0.7 * em);
+    var card = new Box(0, 0, width, shape.metrics.memoryHeight());
+    svg.rectangle("card", card, radius);
+    SvgSurface.elements(it -> state.fill().paint(it, PagePictures.PALETTE, card, radius))
+        .forEach(svg::add);
     if (isTiny) {
       drawTiny(svg, state);
     } else {

@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.ui.graph.model.Fill;
 import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.GossipRole;
 
@@ -14,6 +15,7 @@ record CardState(
     String value,
     String version,
     CardContent content,
+    Fill fill,
     String above,
     String below,
     String heard,

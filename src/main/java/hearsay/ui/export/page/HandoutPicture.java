@@ -164,10 +164,9 @@ final class HandoutPicture {
     var card = scene.path("cards").path(state);
     var shape = scene.path("shapes").path(plan.path("shape").asInt());
     var part = markup(Track.at(layout.path("parts").path(index), millis));
-    return "<g class=\"node %s\"%s transform=\"translate(%s %s)\">%s%s%s</g>"
+    return "<g class=\"node %s\" transform=\"translate(%s %s)\">%s%s%s</g>"
         .formatted(
             card.path("style").asString(),
-            card.has("strength") ? " style=\"--strength:" + card.path("strength") + "%\"" : "",
             Markup.number(box.path("x").asDouble()),
             Markup.number(box.path("y").asDouble()),
             markup(shape.path("faces").path(state)),

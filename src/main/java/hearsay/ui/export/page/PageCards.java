@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.Journal;
@@ -18,7 +19,7 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
 import hearsay.ui.graph.model.Highlights;
-import hearsay.ui.graph.model.Shades;
+import hearsay.ui.graph.model.HeardRounds;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.HashMap;
@@ -58,7 +59,7 @@ final class PageCards {
   private final Map<String, Track> states = new HashMap<>();
   private final Map<String, Track> titles = new HashMap<>();
   private final Map<Face, CardSlots> slots = new HashMap<>();
-  private final Shades shades = new Shades();
+  private final HeardRounds heard = new HeardRounds();
   private ShortNames shortNames = ShortNames.NONE;
 
   PageCards(Pool<String> nodes) {
@@ -84,7 +85,7 @@ final class PageCards {
       long millis) {
     var badges = new HashMap<>(requests);
     badges.replaceAll((_, it) -> concealed.contains(Concealed.VERDICTS) ? it.asSeenByClient() : it);
-    var marks = shown.withShades(shades.at(journal, now));
+    var marks = shown.withHeard(heard.at(journal, now));
     var models =
         CardModels.of(
             now,
@@ -102,7 +103,7 @@ final class PageCards {
       var card = isOpened ? model.without(concealed).opened() : model.without(concealed);
       var state = state(card, isOpened, hasRows);
       track(states, name).set(millis, cards.indexOf(new Card(state, json(card, state, now))));
-      var title = new Title(model.title(), Replicas.colour(now.displayName(name)));
+      var title = new Title(model.title(), model.colour());
       track(titles, name).set(millis, names.indexOf(title));
     }
     states.keySet().stream()
@@ -119,15 +120,15 @@ final class PageCards {
   }
 
   private static CardState state(CardModel card, boolean isOpened, boolean hasRows) {
-    var shade = card.shade();
     boolean isHarmed = !card.harmText().isEmpty();
     return new CardState(
         card.shortValue(),
         card.version(),
         hasRows ? card.content() : new CardContent(List.of(), null, "", 0, 0),
+        card.fill(),
         card.isDown() && !isHarmed ? card.recoveryText() : card.badgeText(CardSize.FULL),
         hasRequest(card) ? card.line() : card.statusText(),
-        shade == null ? "" : shade.shortText(),
+        card.heardRound().isEmpty() ? "" : card.gossipText(),
         card.role(),
         card.isDown() || card.isGone(),
         isHarmed,
@@ -138,15 +139,14 @@ final class PageCards {
 
   private static ObjectNode json(CardModel card, CardState state, ClusterSnapshot now) {
     var node = now.node(card.name()).orElseThrow();
-    var shade = card.shade();
     var classes =
         Stream.of(
             state.isDown() ? "down" : "",
             card.isBehind() ? "behind" : "",
+            card.fill().isBlank() ? "" : "filled",
             state.isHarmed() ? "harmed" : "",
             card.role() == GossipRole.NONE ? "" : card.role().name(),
-            shade == null ? "" : "heard by-" + shade.style().keyword(),
-            shade != null && shade.isStrong() ? "strong" : "",
+            card.isAuthor() ? "author" : "",
             hasRequest(card) ? "request-" + card.lineKind() : "");
     var json =
         PageJson.object()
@@ -161,9 +161,6 @@ final class PageCards {
             .put("spoken", now.nodes().size() <= MAX_SPOKEN ? card.accessibleText() : "");
     if (now.rule().type().isCounter() && node.hasKnownValue() && !state.isDown()) {
       json.putPOJO("number", node.shownValue());
-    }
-    if (shade != null) {
-      json.put("strength", Math.round(100 * shade.strength()));
     }
     return json;
   }
@@ -239,7 +236,7 @@ final class PageCards {
     for (var node : nodes.values()) {
       list.addObject()
           .put("name", end.names().name(node))
-          .put("colour", "node-" + Replicas.colour(end.displayName(node)))
+          .put("colour", "node-" + AuthorColours.usual(end.displayName(node)))
           .putPOJO("titles", titles.getOrDefault(node, new Track()).json())
           .putPOJO("states", states.getOrDefault(node, new Track()).json());
     }

@@ -9,6 +9,7 @@ import tools.jackson.databind.node.ObjectNode;
 /// The signs of a page's pictures, for the legend of its stage and the keys of its handout.
 final class PageLegend {
   private static final String RING = "M-8 0a8 8 0 1 0 16 0a8 8 0 1 0-16 0";
+  private static final String CARD = "M-9-7H9V7H-9Z";
   private static final String ARROW = "M-10 0H3V-4L10 0L3 4V0";
   private static final String TAG = "M-9-6H3L9 0L3 6H-9Z";
 
@@ -20,9 +21,7 @@ final class PageLegend {
 
   private static final List<Sign> SIGNS =
       List.of(
-          new Sign("early", "heard", ".heard", "card early", RING),
-          new Sign("late", "heard", ".heard", "card late", RING),
-          new Sign("behind", "behind", ".behind", "card behind", RING),
+          new Sign("filled", "filled", ".filled", "card filled", CARD),
           new Sign("spreading", "spreading", ".tiny .spreading", "card spreading", RING),
           new Sign("stopped", "stopped", ".tiny .stopped", "card stopped", "M-8-8H8V8H-8Z"),
           new Sign("useful", "useful", ".useful", "call useful", ARROW),
@@ -37,7 +36,6 @@ final class PageLegend {
           // Only moving messages have the next two, so a handout has neither.
           new Sign("message", "", ".news", "frame", RING),
           new Sign("nothing", "", ".old", "frame old", "M-4 0a4 4 0 1 0 8 0a4 4 0 1 0-8 0"),
-          new Sign("compared", "compared", "", "wait", "M-9-7H9V7H-9ZM-3-3L3 0L-3 3"),
           new Sign("lost", "lost", ".lost", "cross", "M-7-7L7 7M7-7L-7 7"));
 
   private PageLegend() {}

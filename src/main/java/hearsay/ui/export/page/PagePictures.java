@@ -1,5 +1,6 @@
 package hearsay.ui.export.page;
 
+import hearsay.journal.description.Description.Cell;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -133,7 +134,9 @@ final class PagePictures {
     }
     for (var i = 0; i < Palette.NODE_COLORS; i++) {
       colours.put("node-" + i, palette.node(i));
+      colours.put("band-" + i, palette.band(i));
     }
+    colours.put("band", palette.band(Cell.NEUTRAL));
     return colours.entrySet().stream()
         .map(it -> format.formatted(it.getKey(), it.getValue() & 0xFFFFFF))
         .collect(Collectors.joining());

@@ -4,7 +4,6 @@ import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Description.Row;
-import hearsay.journal.description.Replicas;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardContent;
@@ -94,9 +93,7 @@ record RowDrawing(Markup svg, double em) {
       }
       svg.group(
           style(cell),
-          replica != null && cell.is(Mark.MISSING)
-              ? Replicas.colour(replica.name())
-              : cell.colour(),
+          cell.colour(),
           entry -> {
             entry.rectangle("", place, isStacked ? 0 : 4);
             if (isStacked) {

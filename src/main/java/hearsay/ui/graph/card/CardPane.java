@@ -53,7 +53,6 @@ public final class CardPane extends Pane {
   private final Map<String, NodeCard> cards = new HashMap<>();
   private Map<String, CardModel> models = Map.of();
   private CardPlan plan = CardPlan.EMPTY;
-  private boolean isAgreed;
   private boolean isRolling;
   private PaintedCards painted = PaintedCards.NONE;
   private @Nullable Point mouse;
@@ -63,8 +62,8 @@ public final class CardPane extends Pane {
   /// menu may be open.
   private String pinned = "";
 
-  private record PaintedCards(List<PaintedCard> all, Palette palette, boolean isAgreed) {
-    static final PaintedCards NONE = new PaintedCards(List.of(), Palette.of(false), false);
+  private record PaintedCards(List<PaintedCard> all, Palette palette) {
+    static final PaintedCards NONE = new PaintedCards(List.of(), Palette.of(false));
   }
 
   /// Creates a pane that paints cards on `pixels`, the layer directly behind the pane.
@@ -117,10 +116,9 @@ public final class CardPane extends Pane {
     }
   }
 
-  public void show(Map<String, CardModel> models, CardPlan plan, boolean isAgreed) {
+  public void show(Map<String, CardModel> models, CardPlan plan) {
     this.models = models;
     this.plan = plan;
-    this.isAgreed = isAgreed;
     cards.keySet().retainAll(plan.boxes().keySet());
     show();
   }
@@ -202,15 +200,16 @@ public final class CardPane extends Pane {
       }
     }
     keepOnly(seen);
+    var palette = Palette.of(appearance.darkProperty().get());
     for (var card : seen) {
       var shown = models.get(card.name());
       if (shown != null) {
         var box = plan.box(card.name());
-        card.show(shown, plan.metrics(card.name()));
+        card.show(shown, plan.metrics(card.name()), palette);
         card.place(box);
       }
     }
-    paint(all);
+    paint(all, palette);
   }
 
   private boolean canBePainted(CardModel shown, Box box) {
@@ -243,9 +242,8 @@ public final class CardPane extends Pane {
     }
   }
 
-  private void paint(List<PaintedCard> all) {
-    var palette = Palette.of(appearance.darkProperty().get());
-    var next = new PaintedCards(all, palette, isAgreed);
+  private void paint(List<PaintedCard> all, Palette palette) {
+    var next = new PaintedCards(all, palette);
     if (all.isEmpty()) {
       pixels.dropCover();
     } else if (!next.equals(painted)) {
@@ -254,7 +252,7 @@ public final class CardPane extends Pane {
           all.forEach(it ->
               surface.named(
                   () -> Objects.requireNonNull(current.get(it.name())).accessibleText(),
-                  () -> it.paint(surface, palette, next.isAgreed()))));
+                  () -> it.paint(surface, palette))));
     }
     painted = next;
   }

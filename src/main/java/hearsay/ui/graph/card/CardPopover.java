@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.draw.Palette;
 import hearsay.journal.description.Description.Kind;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardFit;
@@ -63,7 +64,7 @@ public final class CardPopover extends Pane {
   }
 
   /// Updates the popover, or closes it if its node is no longer drawn as a tiny card.
-  public void show(Map<String, CardModel> models, CardPlan plan, double em) {
+  public void show(Map<String, CardModel> models, CardPlan plan, double em, Palette palette) {
     var shown = models.get(node());
     var tiny = plan.boxes().get(node());
     if (card == null
@@ -78,7 +79,7 @@ public final class CardPopover extends Pane {
             ? CardMetrics.full(em).withBuffer()
             : CardMetrics.full(em);
     var metrics = shown.content().cart() == null ? counter : CardMetrics.cart(em, CardFit.ROOMY);
-    card.show(shown, metrics);
+    card.show(shown, metrics, palette);
     var isLeft = tiny.right() + 10 + metrics.width() > getWidth() - 8;
     var x = isLeft ? tiny.x() - 10 - metrics.width() : tiny.right() + 10;
     var y = tiny.center().y() - metrics.height() / 2;

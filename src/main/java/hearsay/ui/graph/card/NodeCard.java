@@ -1,9 +1,9 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.draw.Palette;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Kind;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
@@ -42,11 +42,10 @@ public final class NodeCard extends Region {
   private static final PseudoClass UNCONFIRMED = PseudoClass.getPseudoClass("unconfirmed");
 
   private static final PseudoClass WRONG = PseudoClass.getPseudoClass("wrong");
-  private static final PseudoClass BEHIND = PseudoClass.getPseudoClass("behind");
   private static final PseudoClass SPREADING = PseudoClass.getPseudoClass("spreading");
   private static final PseudoClass STOPPED = PseudoClass.getPseudoClass("stopped");
 
-  private static final PseudoClass HEARD = PseudoClass.getPseudoClass("heard");
+  private static final PseudoClass AUTHOR = PseudoClass.getPseudoClass("author");
   private static final PseudoClass HARMED = PseudoClass.getPseudoClass("harmed");
 
   /// The pseudo-class of a node that is harmed, or whose request has gone wrong.
@@ -70,6 +69,7 @@ public final class NodeCard extends Region {
   private final SelectionState selectionState;
   private final String name;
   private final Runnable open;
+  private final FillView fill;
   private final EdgeLabel line;
   private final EdgeLabel badge;
   private final Region timer = Styles.styled(new Region(), "timer");
@@ -109,6 +109,7 @@ public final class NodeCard extends Region {
     setAccessibleRole(AccessibleRole.PARENT);
     Styles.keepAsBitmapInWindow(this);
     setManaged(false);
+    fill = new FillView(name);
     line = new EdgeLabel("happening", "happening-" + name);
     timeLeft.setId("time-left-" + name);
     badge = new EdgeLabel("badge", "badge-" + name);
@@ -117,7 +118,7 @@ public final class NodeCard extends Region {
       decoration.setManaged(false);
       decoration.setMouseTransparent(true);
     }
-    getChildren().addAll(highlight, timer, timeLeft, line, badge, highlightBadge);
+    getChildren().addAll(fill, highlight, timer, timeLeft, line, badge, highlightBadge);
     Visibility.detachWhileHidden(getChildren());
     sceneProperty()
         .flatMap(Scene::focusOwnerProperty)
@@ -131,7 +132,8 @@ public final class NodeCard extends Region {
     return name;
   }
 
-  void show(CardModel model, CardMetrics size) {
+  void show(CardModel model, CardMetrics size, Palette palette) {
+    fill.show(model.fill(), model.role().corner(size.corner()), palette);
     pseudoClassStateChanged(RESTART_LOCKED, model.isDown() && nodes.isLocked(Control.CRASH));
     var closed = size.size() == CardSize.TINY ? model.withoutRounds() : model;
     var next = size.isOpened() ? model.opened() : closed;
@@ -155,11 +157,8 @@ public final class NodeCard extends Region {
       current = faceOf(size, next);
       replaceFace(current, size);
     }
-    var shade = next.shade();
-    if (!size.equals(metrics) || shown == null || !Objects.equals(shade, shown.shade())) {
-      // First, because JavaFX looks up the shade's colours as soon as the style changes.
-      pseudoClassStateChanged(HEARD, shade != null);
-      setStyle((shade == null ? "" : shade.css()) + Styles.fontSize(size.em()));
+    if (!size.equals(metrics)) {
+      setStyle(Styles.fontSize(size.em()));
     }
     showBuffer(next, size, isSameLanguage && size.equals(metrics));
     shown = next;
@@ -277,7 +276,7 @@ public final class NodeCard extends Region {
           .add(Objects.requireNonNull(NodeCard.class.getResource(OPENED_SHEET)).toExternalForm());
     }
     face = next;
-    getChildren().addFirst(next.node());
+    getChildren().add(1, next.node());
   }
 
   private void showBuffer(CardModel next, CardMetrics size, boolean isSameLook) {
@@ -288,7 +287,7 @@ public final class NodeCard extends Region {
     } else if (buffer == null || shown == null || !isSameLook || !content.equals(shown.content())) {
       if (buffer == null) {
         buffer = new BufferBox(name);
-        getChildren().addFirst(buffer);
+        getChildren().add(1, buffer);
       }
       buffer.show(content, next.shortNames(), size);
     }
@@ -301,8 +300,8 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "tiny", size.size() == CardSize.TINY);
     pseudoClassStateChanged(UNCONFIRMED, next.hasUnconfirmed());
     pseudoClassStateChanged(WRONG, !next.content().correction().isEmpty());
-    pseudoClassStateChanged(BEHIND, next.isBehind());
-    pseudoClassStateChanged(SPREADING, next.role() == GossipRole.SPREADING && next.hasRoleColour());
+    pseudoClassStateChanged(AUTHOR, next.isAuthor());
+    pseudoClassStateChanged(SPREADING, next.isSpreading());
     pseudoClassStateChanged(STOPPED, next.role() == GossipRole.STOPPED);
     pseudoClassStateChanged(HARMED, !next.harmText().isEmpty());
     pseudoClassStateChanged(
@@ -316,7 +315,7 @@ public final class NodeCard extends Region {
     Styles.toggle(this, "selected", next.isSelected());
     Styles.toggle(this, "armed", next.armed() != null);
     Styles.toggle(this, "refused", next.lineKind() == CardModel.LineKind.REFUSAL);
-    StateCell.colour(this, Replicas.colour(next.isExternal() ? next.title() : next.name()));
+    StateCell.colour(this, next.colour());
     var badgeFont =
         switch (size.size()) {
           case FULL -> next.harmText().isEmpty() ? QUIET_FONT : LOUD_FONT;
@@ -390,6 +389,7 @@ public final class NodeCard extends Region {
     var below = buffer == null ? 0 : Math.rint(metrics.bufferHeight());
     var bottom = wholeHeight();
     var height = shown.isDown() ? getHeight() : bottom - metrics.openedHeight() - below;
+    fill.resize(getWidth(), getHeight());
     face.node().resizeRelocate(0, 0, getWidth(), height);
     badge.center(getWidth(), 0, 0.72);
     line.center(getWidth(), bottom, metrics.isOpened() ? 0 : 0.2);

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.graph.model.Fill;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -10,10 +11,6 @@ import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
-import hearsay.ui.graph.model.Shade;
-import hearsay.ui.graph.model.Slice;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// A card that looks like a [TinyFace] but is painted as pixels, because controls are too slow for
 /// large clusters. [CardModel] documents the record components.
@@ -22,14 +19,15 @@ record PaintedCard(
     Box box,
     TinyShape shape,
     String value,
-    List<Slice> slices,
-    boolean isBehind,
-    GossipRole role,
-    @Nullable Shade shade,
+    Fill fill,
+    int colour,
+    boolean isAuthor,
+    boolean isSpreading,
+    boolean hasStopped,
     boolean hasUnconfirmed,
     boolean isArmed) {
-  /// The outline width in pixels.
-  private static final double LINE = 1.5;
+  /// How far the heavier outline of an author or a role reaches out, in pixels.
+  private static final double HEAVY = 1.5;
 
   /// The width of the frame that marks a queued or an unconfirmed update, in pixels.
   private static final double FRAME = 3;
@@ -52,46 +50,37 @@ record PaintedCard(
         box,
         TinyShape.of(card, metrics),
         card.shortValue(),
-        card.tinySlices(),
-        card.isBehind(),
-        card.role(),
-        card.shade(),
+        card.fill(), card.colour(), card.isAuthor(), card.isSpreading(), card.role() == GossipRole.STOPPED,
         card.hasUnconfirmed(),
         card.armed() != null);
   }
 
-  void paint(Surface surface, Palette palette, boolean isAgreed) {
+  void paint(Surface surface, Palette palette) {
     if (isArmed) {
-      fill(surface, -FRAME, palette.accent());
+      draw(surface, FRAME, palette.accent());
     }
     if (hasUnconfirmed) {
       box.grown(FRAME / 2).dashes(surface, FRAME, 2 * FRAME, FRAME, palette.cut());
     }
-    var face =
-        switch (role) {
-          case NONE -> isAgreed && shape.valueSize() == 0 ? palette.good() : palette.surface();
-          case SPREADING -> palette.spreading();
-          case STOPPED -> palette.muted();
-        };
-    var edge = isBehind ? palette.behindEdge() : palette.link();
-    fill(surface, 0, shade == null ? edge : shade.edge(palette));
-    fill(surface, LINE, shade != null ? shade.fill(palette) : isBehind ? palette.behind() : face);
-    for (var slice : slices) {
-      var colour = slice.colour() < 0 ? palette.ink() : palette.node(slice.colour());
-      shape.bounds(slice).moved(box.x(), box.y()).draw(surface, LINE, 0, colour);
+    if (isSpreading || hasStopped) {
+      draw(surface, HEAVY, isSpreading ? palette.spreading() : palette.muted());
+    } else {
+      draw(surface, isAuthor ? HEAVY : 0, isAuthor ? palette.node(colour) : palette.link());
     }
+    draw(surface, -CardMetrics.OUTLINE, palette.surface());
+    fill.paint(surface, palette, box, corner());
     if (shape.valueSize() > 0) {
-      var isStrong = shade == null ? role != GossipRole.NONE && !isBehind : shade.isStrong();
-      var onFace = isStrong ? palette.onNode() : palette.ink();
       var at = shape.valueCenter();
-      int ink = hasUnconfirmed ? palette.cutText() : onFace;
-      surface.centred(value, box.x() + at.x(), box.y() + at.y(), shape.valueSize(), true, ink);
+      surface.centred(
+          value, box.x() + at.x(), box.y() + at.y(), shape.valueSize(), true, palette.ink());
     }
   }
 
-  /// A node that has stopped spreading has square corners.
-  private void fill(Surface surface, double inset, int argb) {
-    double corner = role == GossipRole.STOPPED ? LINE : shape.corner();
-    box.grown(-inset).draw(surface, Math.max(0, corner - inset), 0, argb);
+  private void draw(Surface surface, double margin, int argb) {
+    box.grown(margin).draw(surface, hasStopped ? 0 : Math.max(0, corner() + margin), 0, argb);
+  }
+
+  private double corner() {
+    return hasStopped ? 0 : shape.corner();
   }
 }

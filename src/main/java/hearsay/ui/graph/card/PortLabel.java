@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import javafx.css.PseudoClass;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
@@ -13,6 +14,8 @@ import javafx.scene.layout.Region;
 /// full, the port moves up to the middle of the card's edge.
 final class PortLabel extends Region {
   private static final Texts TEXTS = Texts.of(PortLabel.class);
+
+  private static final PseudoClass ON_EDGE = PseudoClass.getPseudoClass("on-edge");
 
   private final Label label = Styles.styled(new Label(), "port");
 
@@ -36,6 +39,7 @@ final class PortLabel extends Region {
   protected void layoutChildren() {
     label.autosize();
     var spare = getWidth() - label.getWidth();
+    label.pseudoClassStateChanged(ON_EDGE, spare < 0);
     if (spare >= 0) {
       label.relocate(spare, Math.rint((getHeight() - label.getHeight()) / 2));
     } else {

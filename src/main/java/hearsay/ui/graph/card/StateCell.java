@@ -43,12 +43,10 @@ final class StateCell extends Region {
     }
   }
 
-  /// Colours an entry. One that lacks updates has its node's colour even while it is empty.
   static void style(Node entry, Cell cell) {
-    var missing = cell.is(Mark.MISSING) ? cell.replica() : null;
-    colour(entry, missing == null ? cell.colour() : Replicas.colour(missing.name()));
-    Styles.toggle(entry, "zero", cell.isEmpty() && missing == null);
-    Styles.toggle(entry, "missing", missing != null);
+    colour(entry, cell.colour());
+    Styles.toggle(entry, "zero", cell.isEmpty() && !cell.is(Mark.MISSING));
+    Styles.toggle(entry, "missing", cell.is(Mark.MISSING));
     Styles.toggle(entry, "unused", cell.is(Mark.UNUSED));
   }
 

@@ -70,12 +70,9 @@ final class StateRow extends Pane {
   }
 
   private String explanation() {
-    if (!printedTip.get().isEmpty()) {
-      return printedTip.get();
-    }
-    return shown == null || shown.kind() != Kind.PROGRESS
+    return printedTip.get().isEmpty()
         ? TEXTS.get("entries.tip") + "\n" + STATE.get("entries.tip")
-        : STATE.get("progress.tip");
+        : printedTip.get();
   }
 
   void show(CardModel model, double width, double height, double em) {

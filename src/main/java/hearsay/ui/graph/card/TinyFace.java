@@ -15,8 +15,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
-/// The smallest card. As it shrinks, it sheds its version, its name and its value, until only the
-/// colours of its updates are left. − and + appear under the pointer, and a click elsewhere on it
+/// The smallest card. As it shrinks, it sheds its version, its name and its value, until only its
+/// fill is left. − and + appear under the pointer, and a click elsewhere on it
 /// opens the full card.
 final class TinyFace implements CardFace {
   /// The font sizes of the name and the version, in sides.
@@ -32,7 +32,6 @@ final class TinyFace implements CardFace {
   private final FittedText version = Styles.styled(new FittedText(), "tiny-version");
   private final FittedText value = new FittedText();
   private final Region down = Styles.styled(new Region(), "down-sign");
-  private final Pane slices = new Pane();
 
   /// Made when they are first needed, because most nodes of a crowd are never pointed at.
   private List<OperationButton> buttons = List.of();
@@ -49,7 +48,7 @@ final class TinyFace implements CardFace {
     body.getStyleClass().setAll("tiny-body");
     body.setContentDisplay(ContentDisplay.GRAPHIC_ONLY);
     body.setOnAction(_ -> open.run());
-    for (var part : List.<Node>of(body, slices, name, version, value, down)) {
+    for (var part : List.<Node>of(body, name, version, value, down)) {
       part.setManaged(false);
       part.setMouseTransparent(!part.equals(body));
       face.getChildren().add(part);
@@ -70,8 +69,6 @@ final class TinyFace implements CardFace {
     double side = shape.side();
     body.resize(side, side);
     body.setAccessibleText(model.accessibleText());
-    Styles.toggle(
-        body, "without-value", shape.valueSize() == 0 && !model.isDown() && !model.isGone());
     showHeader(model);
     var center = shape.valueCenter();
     value.setVisible(!model.isDown() && shape.valueSize() > 0);
@@ -79,7 +76,6 @@ final class TinyFace implements CardFace {
     value.setLayoutX(Math.rint(center.x() - value.width() / 2));
     down.setVisible(model.isDown());
     place(down, Box.around(center, 0.4 * side, 0.4 * side));
-    showSlices(model);
     showButtons();
   }
 
@@ -103,24 +99,6 @@ final class TinyFace implements CardFace {
       version.setLayoutX(Math.rint(line.right() - version.width()));
     } else {
       name.setLayoutX(Math.rint(line.center().x() - name.width() / 2));
-    }
-  }
-
-  /// Reuses the regions, because JavaFX has to match the style sheets against each new one.
-  private void showSlices(CardModel model) {
-    var wanted = model.tinySlices();
-    var regions = slices.getChildren();
-    while (regions.size() < wanted.size()) {
-      var region = Styles.styled(new Region(), "slice");
-      region.setManaged(false);
-      regions.add(region);
-    }
-    for (int i = 0; i < regions.size(); i++) {
-      regions.get(i).setVisible(i < wanted.size());
-      if (i < wanted.size()) {
-        place(regions.get(i), shape.bounds(wanted.get(i)));
-        StateCell.colour(regions.get(i), wanted.get(i).colour());
-      }
     }
   }
 

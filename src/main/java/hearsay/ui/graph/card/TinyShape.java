@@ -5,7 +5,6 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
-import hearsay.ui.graph.model.Slice;
 
 /// Where the parts of a tiny card stand, relative to its top left corner and in pixels. [TinyFace]
 /// and [PaintedCard] both draw from it.
@@ -38,20 +37,7 @@ record TinyShape(double side, double corner, boolean isNamed, double valueSize) 
   }
 
   Point valueCenter() {
-    return new Point(side / 2, (isNamed ? 0.56 : 0.44) * side);
-  }
-
-  /// A slice stands at the foot, as the entries of a larger card do. Without a value, it takes the
-  /// whole height.
-  Box bounds(Slice slice) {
-    double height = (valueSize == 0 ? 0.76 : isNamed ? 0.13 : 0.18) * side;
-    double width = 0.76 * side;
-    double bottom = (valueSize == 0 ? 0.88 : 0.92) * side;
-    return new Box(
-        0.12 * side + slice.from() * width,
-        bottom - height,
-        (slice.to() - slice.from()) * width,
-        height);
+    return new Point(side / 2, (isNamed ? 0.62 : 0.5) * side);
   }
 
   /// The buttons stand on the lower corners, and leave the middle of the card free.

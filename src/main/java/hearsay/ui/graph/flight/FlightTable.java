@@ -13,12 +13,10 @@ import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
-import hearsay.ui.graph.model.Trail;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
@@ -145,6 +143,7 @@ public final class FlightTable {
     }
     var tokens = tokens(snapshot, landings, view);
     var leads = leads(landings);
+    var replicas = Replicas.of(snapshot);
     var drawn = new ArrayList<Dot>();
     var plain = new ArrayList<Dot>();
     for (var flights : List.of(sample.informative(), sample.redundant())) {
@@ -160,7 +159,7 @@ public final class FlightTable {
                       flight.link(),
                       1,
                       landing.containsKey(frame),
-                      colour(landing.get(frame), view),
+                      colour(landing.get(frame), replicas, view),
                       flight.isExternal(),
                       route,
                       flight.sentAtNanos() - earlyNanos,
@@ -200,10 +199,10 @@ public final class FlightTable {
   }
 
   /// The colour would tell whose update a message brings, which a lesson may hide.
-  private static int colour(@Nullable Landing landing, View view) {
+  private static int colour(@Nullable Landing landing, Replicas replicas, View view) {
     return landing == null || view.concealed().contains(Concealed.STATE)
         ? Cell.NEUTRAL
-        : Trail.colour(landing.held().history(), PnOperations.carried(landing.message()));
+        : replicas.colour(landing.flight(), landing.held());
   }
 
   /// Between tiny cards, only the told message has room for a token, in the gap between two

@@ -75,6 +75,15 @@ public record MessageContent(List<Cell> cells, Form form) {
     return new MessageContent(cells, isBar ? Form.BAR : Form.GRID);
   }
 
+  /// Gives a state's cells, which have no colour of their own, that of the update it brings.
+  public MessageContent coloured(int colour) {
+    return new MessageContent(
+        cells.stream()
+            .map(it -> it.colour() == Cell.NEUTRAL && it.replica() == null ? it.coloured(colour) : it)
+            .toList(),
+        form);
+  }
+
   /// Returns the name of a message's type, as the protocol has it in every language.
   public static String name(MessageKind kind) {
     return kind.name().replace('_', ' ');
@@ -128,7 +137,7 @@ public record MessageContent(List<Cell> cells, Form form) {
       case SIBLING -> List.of(bold(row.brief()), plain(abridged(row, MAX_ENTRIES)));
       case DOTS -> List.of(new Cell(abridged(row, MAX_DOTS), row.brief(), Cell.NEUTRAL, 1));
       case PRINTED -> List.of(plain(PrintedText.line(row.content(), MAX_PRINTED_LENGTH)));
-      case ENTRIES, BAR, PROGRESS, VERSION, TEXT, WARNING, SEEN, DELIVERED, BUFFERED, OPERATION ->
+      case ENTRIES, BAR, VERSION, TEXT, WARNING, SEEN, DELIVERED, BUFFERED, OPERATION ->
           List.of(plain((row.brief() + " " + abridged(row, MAX_ENTRIES)).strip()));
     };
   }

@@ -62,6 +62,9 @@ public record Token(
     var comparisons = isCompared ? all : List.<SlotComparison>of();
     var maxCells = size == CardSize.FULL ? Replicas.MAX_ROW_ENTRIES : MAX_SMALL_CELLS;
     var content = MessageContent.of(message, replicas, maxCells);
+    if (!isQuorum) {
+      content = content.coloured(replicas.colour(landing.flight(), landing.held()));
+    }
     var title = isNamed || content.cells().isEmpty() ? MessageContent.name(message.kind()) : "";
     if (!comparisons.isEmpty()) {
       title = isQuorum && !isNamed ? text(content.cells().getFirst()) : title;

@@ -1,5 +1,8 @@
 package hearsay.ui.graph.legend;
 
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.Fill.Band;
+import hearsay.ui.graph.model.Fill;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
@@ -41,6 +44,7 @@ import javafx.scene.layout.Pane;
 
 /// A symbol used in the graph. Each has an explanation and a sample that the graph's painters draw.
 public enum GraphSymbol {
+  FILL,
   STATE,
   ITEM,
   TIMESTAMP,
@@ -52,7 +56,6 @@ public enum GraphSymbol {
   CHANGED,
   RESTARTED,
   UNCONFIRMED,
-  TINY,
   DELIVERED,
   BUFFERED,
   OPERATION,
@@ -95,7 +98,6 @@ public enum GraphSymbol {
                       CHANGED,
                       RESTARTED,
                       UNCONFIRMED,
-                      TINY,
                       DELTA,
                       REPAIR,
                       BAR,
@@ -103,7 +105,7 @@ public enum GraphSymbol {
                       REQUEST,
                       REPLY,
                       TREE);
-          case VERSIONED -> Set.of(TINY, PAIR, COMPARED);
+          case VERSIONED -> Set.of(PAIR, COMPARED);
           case CART ->
               rule.isCustom()
                   ? Set.of(ITEM, PRINTED, LETTER, WRONG, CART)
@@ -111,7 +113,7 @@ public enum GraphSymbol {
           case CUSTOM_COUNTER -> Set.of(PRINTED, LETTER, WRONG, WHOLE);
         };
     return own.contains(this)
-        || Set.of(OLD, NEWS, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED).contains(this);
+        || Set.of(FILL, OLD, NEWS, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED).contains(this);
   }
 
   public String meaning() {
@@ -156,16 +158,12 @@ public enum GraphSymbol {
       }
       case WRONG ->
           surface.box(middle.x(), middle.y(), 1.4 * em, 0.8 * em, 0.4 * em, 2, palette.cut());
-      case TINY -> {
-        surface.box(middle.x(), middle.y(), 0.85 * em, 0.85 * em, 0.35 * em, 1.5, palette.link());
-        surface.box(
-            middle.x() - 0.3 * em,
-            middle.y() + 0.5 * em,
-            0.3 * em,
-            0.15 * em,
-            1,
-            0,
-            palette.node(0));
+      case FILL -> {
+        var card = Box.around(middle, 4 * em, 1.7 * em).snapped();
+        card.draw(surface, 0.35 * em, 0, palette.link());
+        card.grown(-CardMetrics.OUTLINE).draw(surface, 0.25 * em, 0, palette.surface());
+        var bands = List.of(new Band(0, Fill.FULL), new Band(1, Fill.FULL / 2), new Band(2, 0));
+        new Fill(bands, false).paint(surface, palette, card, 0.35 * em);
       }
       case OPERATION, DELTA, PAIR, CART, WHOLE, REPAIR, BAR, REQUEST, REPLY -> {
         paintLink(surface, palette, segment, em);
@@ -201,7 +199,7 @@ public enum GraphSymbol {
   private static void paintSides(Surface surface, Palette palette, Point at, double em) {
     for (var side = 0; side < 2; side++) {
       var x = at.x() + (side == 0 ? -1.6 : 1.6) * em;
-      surface.box(x, at.y(), 0.85 * em, 0.9 * em, 0.3 * em, 0, palette.side(side));
+      surface.box(x, at.y(), 0.85 * em, 0.9 * em, 0.3 * em, 0, palette.diagramPartition());
       paintWord(surface, Group.letter(side), new Point(x, at.y()), em, palette.ink());
     }
     LinkPainter.paintMark(surface, palette, Box.around(at, em, em));

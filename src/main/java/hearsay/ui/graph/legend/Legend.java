@@ -9,24 +9,18 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Kind;
-import hearsay.journal.description.EntryStyle;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.SpreadCurve;
-import hearsay.journal.verdict.Settling;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
-import hearsay.ui.graph.model.Shade;
 import hearsay.ui.graph.style.Styles;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.scene.control.Label;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
@@ -36,20 +30,12 @@ import org.jspecify.annotations.Nullable;
 public final class Legend extends Pane {
   private static final Texts TEXTS = Texts.of(Legend.class, "symbols");
 
-  /// The steps between the first and the last sample of the key to the shades.
-  private static final int KEY_STEPS = 3;
-
   /// One item.
   ///
   /// @param name selects the text
   /// @param style selects the style class of the sample
   /// @param sample the text in the sample; empty for a plain shape
-  /// @param shades the samples of a key to the rounds; empty for any other item
-  private record Item(String name, String style, String sample, List<Shade> shades) {
-    Item(String name, String style, String sample) {
-      this(name, style, sample, List.of());
-    }
-
+  private record Item(String name, String style, String sample) {
     Item(String name, String sample) {
       this(name, name, sample);
     }
@@ -67,7 +53,6 @@ public final class Legend extends Pane {
   /// Creates the legend for an exported image or animation. It lists all symbols of the cluster.
   public static Region row(ClusterSnapshot cluster) {
     var symbols = EnumSet.allOf(Symbol.class);
-    symbols.remove(Symbol.BEHIND); // the row is full, and a card's badge explains its colour
     if (cluster.trackedRequests() == null) {
       symbols.remove(Symbol.REPLY);
     }
@@ -81,32 +66,11 @@ public final class Legend extends Pane {
               .flatMap(curve -> curve.points().stream())
               .map(SpreadCurve.Point::mode);
       var modes = Stream.concat(earlier, Stream.of(cluster.rounds().mode())).toList();
-      // An animation has one legend, which must not tell the number of rounds in advance.
-      var key = Settling.finishedCurve(cluster).map(curve -> key("shades.order", curve));
-      legend.setItems(Stream.concat(key.stream(), roundItems(symbols, modes).stream()).toList());
+      legend.setItems(roundItems(symbols, modes));
     } else {
       legend.show(symbols, cluster, false);
     }
     return Styles.styled(new StackPane(legend), "legend-row");
-  }
-
-  /// Explains the nodes at the end of gossip in rounds, when they show their [Shade]s.
-  public void showResult(SpreadCurve curve, ClusterSnapshot cluster) {
-    var items = new ArrayList<>(List.of(key("shades", curve)));
-    if (!cluster.isAgreed()) {
-      items.add(new Item("behind", ""));
-    }
-    if (cluster.rounds().mode().stops()) {
-      items.add(new Item("stopped", ""));
-    }
-    setItems(items);
-  }
-
-  private static Item key(String name, SpreadCurve curve) {
-    int last = curve.lastUsefulRound();
-    var rounds =
-        IntStream.rangeClosed(0, KEY_STEPS).map(step -> step * last / KEY_STEPS).distinct();
-    return new Item(name, "heard", "", rounds.mapToObj(round -> Shade.of(round, curve)).toList());
   }
 
   /// Lists the `seen` symbols as they look in this cluster.
@@ -118,7 +82,6 @@ public final class Legend extends Pane {
       return;
     }
     var type = isSetupHidden || cluster.isTraced() ? null : cluster.rule().type();
-    var hasBadges = !isSetupHidden && Replicas.of(cluster).style() != EntryStyle.DOT;
     var sample = Description.sample(cluster);
     var hasOperations = type != null && !cluster.rule().sendsStates();
     setItems(
@@ -129,7 +92,7 @@ public final class Legend extends Pane {
                     Stream.ofNullable(
                         hasOperations
                             ? operationItem(symbol, sample)
-                            : item(symbol, type, hasBadges)),
+                            : item(symbol, type)),
                     symbol == Symbol.VERSION && type != null ? rowItems(sample) : Stream.empty()))
             .map(it -> new Item(it.name(), it.style(), cluster.names().in(it.sample())))
             .toList());
@@ -138,7 +101,7 @@ public final class Legend extends Pane {
   /// Lists the symbols of gossip in rounds. The moving messages follow the arrows, and need no
   /// item.
   private static List<Item> roundItems(Set<Symbol> seen, List<GossipMode> modes) {
-    var names = new ArrayList<>(List.of("behind", "spreading"));
+    var names = new ArrayList<>(List.of("fill", "spreading"));
     if (modes.stream().anyMatch(GossipMode::stops)) {
       names.add("stopped");
     }
@@ -164,12 +127,10 @@ public final class Legend extends Pane {
   }
 
   /// Returns null if the symbol is not drawn. `type` is null if the data type is not known.
-  private static @Nullable Item item(Symbol symbol, @Nullable DataType type, boolean hasBadges) {
+  private static @Nullable Item item(Symbol symbol, @Nullable DataType type) {
     return switch (symbol) {
       case VERSION -> type == null ? null : version(type);
-      case MESSAGE -> type != null && hasBadges ? badge(type) : new Item("message", "");
-      case COMPARED -> type == null || !hasBadges ? null : compared(type);
-      case BEHIND -> type == null ? null : new Item("behind", "");
+      case FILL -> type == null ? null : new Item("fill", "");
       case CUT -> new Item("cut", "×");
       case LOST -> new Item("lost", "");
       case REPLY -> type != null && hasDigests(type) ? new Item("reply", "✓") : null;
@@ -181,9 +142,7 @@ public final class Legend extends Pane {
     return switch (symbol) {
       case VERSION ->
           sample.has(Kind.DELIVERED) ? new Item("delivered", "count", "(1, 0, 0)") : null;
-      case MESSAGE -> new Item("operation", "entry", "+1");
-      case COMPARED -> null;
-      case BEHIND, CUT, LOST, REPLY, REDUNDANT -> item(symbol, DataType.PN, true);
+      case FILL, CUT, LOST, REPLY, REDUNDANT -> item(symbol, DataType.PN);
     };
   }
 
@@ -192,23 +151,6 @@ public final class Legend extends Pane {
       case PN, CUSTOM_COUNTER -> new Item("count", "v3");
       case VERSIONED -> new Item("version", "v3");
       case CART -> null;
-    };
-  }
-
-  private static @Nullable Item compared(DataType type) {
-    return switch (type) {
-      case PN -> new Item("compared", "3 > 1");
-      case VERSIONED -> new Item("compared", "v3 > v1");
-      case CART, CUSTOM_COUNTER -> null;
-    };
-  }
-
-  private static Item badge(DataType type) {
-    return switch (type) {
-      case PN -> new Item("entry", "n1 3");
-      case CUSTOM_COUNTER -> new Item("whole", "pair", "3");
-      case VERSIONED -> new Item("pair", "v3");
-      case CART -> new Item("cart", "pair", CartNames.item(MILK));
     };
   }
 
@@ -224,22 +166,7 @@ public final class Legend extends Pane {
     return sample.has(Kind.SIBLING) ? Stream.of(vector) : Stream.empty();
   }
 
-  private static Label keyLabel(Item key) {
-    var scale =
-        Styles.styled(new HBox(new Label(TEXTS.get("legend." + key.name()))), "legend-shades");
-    for (var shade : key.shades()) {
-      var sign = Styles.styled(new Region(), "legend-sign", "legend-" + key.style());
-      sign.setStyle(shade.css());
-      scale.getChildren().add(sign);
-    }
-    var end = TEXTS.get("legend." + key.name() + ".end", key.shades().getLast().round());
-    return Styles.styled(new Label(end, scale), "legend-word");
-  }
-
   private static Label label(Item item) {
-    if (!item.shades().isEmpty()) {
-      return keyLabel(item);
-    }
     var sign =
         item.sample().isEmpty()
             ? Styles.styled(new Region(), "legend-sign")

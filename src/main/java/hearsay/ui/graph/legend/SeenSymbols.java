@@ -23,10 +23,8 @@ public final class SeenSymbols {
 
   /// The legend's symbols, in its order. If the legend is too narrow, the last ones are left out.
   public enum Symbol {
+    FILL,
     VERSION,
-    BEHIND,
-    MESSAGE,
-    COMPARED,
     CUT,
     LOST,
     REPLY,
@@ -41,8 +39,8 @@ public final class SeenSymbols {
   /// Returns the symbols that have occurred, except those of messages that are now hidden.
   public Set<Symbol> drawn(ClusterSnapshot now, Journal journal, ShownMessages shown) {
     var symbols = before(now.position(), journal);
-    if (symbols.contains(Symbol.VERSION) && now.nodes().size() > 1) {
-      symbols.add(Symbol.BEHIND); // the first update leaves all other nodes behind
+    if (symbols.contains(Symbol.VERSION)) {
+      symbols.add(Symbol.FILL);
     }
     if (now.rounds().calls().values().stream().anyMatch(it -> it.call() == Progress.LOST)) {
       symbols.add(Symbol.LOST); // a call on a cut link is marked, although it was never sent
@@ -91,14 +89,13 @@ public final class SeenSymbols {
   private static List<Symbol> symbols(JournalEvent event) {
     if (event instanceof JournalEvent.FrameSent sent) {
       return switch (sent.message().kind()) {
-        case DELTA, PUSH, CART_PUSH, COUNTER_PUSH, OPERATION -> List.of(Symbol.MESSAGE);
         case WRITE_ACK, READ_REPLY -> List.of(Symbol.REPLY);
         default -> sent.message().kind().opensExchange() ? List.of(Symbol.REDUNDANT) : List.of();
       };
     }
     if (event instanceof JournalEvent.FrameDelivered frame) {
       if (frame.reception() == Reception.CHANGED) {
-        return List.of(Symbol.VERSION, Symbol.MESSAGE, Symbol.COMPARED);
+        return List.of(Symbol.VERSION);
       }
       return frame.reception() == Reception.KNEW && !frame.kind().isQuorum()
           ? List.of(Symbol.REDUNDANT)

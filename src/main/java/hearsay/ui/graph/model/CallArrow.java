@@ -38,7 +38,7 @@ public record CallArrow(Link link, Kind kind, boolean isReply, double lane) {
 
   /// Returns an arrow for every call, and for every reply that was useful or lost, back to front. A
   /// moving message counts as useful for as long as it would change its receiver. Once an update
-  /// has finished spreading, there are none, because the nodes show their [Shade]s.
+  /// has finished spreading, there are none, because the cards tell the result.
   public static List<CallArrow> of(ClusterSnapshot snapshot) {
     var rounds = snapshot.rounds();
     if (!rounds.isOpen()) {

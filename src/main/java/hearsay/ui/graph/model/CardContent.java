@@ -48,7 +48,7 @@ public record CardContent(
 
   /// Returns the row that is drawn as cells or as printed text, if there is one.
   public Optional<Row> state() {
-    return rows(Kind.ENTRIES, Kind.BAR, Kind.PROGRESS, Kind.PRINTED).stream()
+    return rows(Kind.ENTRIES, Kind.BAR, Kind.PRINTED).stream()
         .filter(row -> !row.cells().isEmpty())
         .findFirst();
   }
@@ -92,7 +92,7 @@ public record CardContent(
   /// Returns the rows unabridged, for tooltips and screen readers.
   public List<String> sentences() {
     return rows.stream()
-        .filter(row -> !Set.of(Kind.BAR, Kind.PROGRESS, Kind.VERSION).contains(row.kind()))
+        .filter(row -> !Set.of(Kind.BAR, Kind.VERSION).contains(row.kind()))
         .map(Row::sentence)
         .filter(text -> !text.isEmpty())
         .toList();
@@ -125,7 +125,7 @@ public record CardContent(
   /// Returns a copy without what only an observer knows: how the state compares with those of other
   /// nodes, and the replicas that the node has not heard of.
   CardContent inMemory() {
-    var own = rows.stream().filter(row -> row.kind() != Kind.PROGRESS).map(CardContent::inMemory);
+    var own = rows.stream().map(CardContent::inMemory);
     var items = cart == null ? null : cart.withoutAnomalies();
     return new CardContent(own.toList(), items, correction, differsAt, buffered);
   }
@@ -134,17 +134,17 @@ public record CardContent(
     var cells =
         row.cells().stream()
             .filter(cell -> !cell.is(Mark.UNKNOWN))
+            .map(cell -> cell.isEmpty() ? cell.coloured(Cell.EMPTY) : cell)
             .map(it ->
                 it.with(
                     it.marks().stream().filter(OWN_MARKS::contains).collect(Collectors.toSet())));
     return row.with(cells.toList());
   }
 
-  /// Returns a copy without progress, marked items, correction, and what the buffer needs.
+  /// Returns a copy without marked items, correction, and what the buffer needs.
   CardContent withoutConclusions() {
     var plain =
         rows.stream()
-            .filter(row -> row.kind() != Kind.PROGRESS)
             .map(row -> buffered > 0 && row.kind() == Kind.TEXT ? Row.text(bufferedText()) : row);
     var items = cart == null ? null : cart.withoutAnomalies();
     return new CardContent(plain.toList(), items, "", differsAt, buffered);

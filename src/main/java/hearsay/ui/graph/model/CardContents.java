@@ -62,7 +62,7 @@ public final class CardContents {
     printed = PrintedStates.of(snapshot, replicas);
   }
 
-  public CardContent of(NodeSnapshot node, List<Slice> slices) {
+  public CardContent of(NodeSnapshot node) {
     if (node.isDown()) {
       var cart = snapshot.rule().type().isCounter() ? null : new CartContent(List.of(), "", "");
       return new CardContent(List.of(), cart, "", 0, 0);
@@ -75,9 +75,9 @@ public final class CardContents {
     }
     // Describing each node of a large cluster would be slow, so equal states share one row.
     if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES || node.isTraced()) {
-      var hasProgress = node.isRunning() && node.state().rule().type().hasHistory();
-      return hasProgress
-          ? ofCrowd.computeIfAbsent(node.state().hash(), _ -> brief(node.state(), slices))
+      var hasEntries = node.isRunning() && node.state().rule().isStateBasedCounter() && node.state().rule().type().hasHistory();
+ return hasEntries
+          ? ofCrowd.computeIfAbsent(node.state().hash(), _ -> brief(node.state()))
           : CardContent.NONE;
     }
     var described = Description.of(node, replicas).rows();
@@ -85,7 +85,7 @@ public final class CardContents {
     var before = earlier.equals(node.state()) ? described : Description.aligned(earlier, replicas);
     var rows = new ArrayList<Row>();
     for (var row : described) {
-      rows.addAll(shown(row, node, before, slices));
+      rows.addAll(shown(row, node, before));
     }
     var buffered = snapshot.broadcasts().filter(_ -> node.isRunning());
     return new CardContent(
@@ -96,14 +96,13 @@ public final class CardContents {
         buffered.map(all -> all.buffer(node).buffered().size()).orElse(0));
   }
 
-  /// Returns a counter's entries if they are few, and else a bar of the updates that others lack.
-  private CardContent brief(ReplicaState state, List<Slice> slices) {
-    var row =
-        state.rule().isStateBasedCounter() && state.history().size() <= Replicas.MAX_ROW_ENTRIES
-            ? new Row(
-                Kind.ENTRIES, "", "", replicas.entries(state).stream().map(Entry::cell).toList())
-            : Slice.progress(slices);
-    return CardContent.of(List.of(row));
+  /// Returns a counter's entries if they are few.
+  private CardContent brief(ReplicaState state) {
+    if (state.history().size() > Replicas.MAX_ROW_ENTRIES) {
+      return CardContent.NONE;
+    }
+    var cells = replicas.entries(state).stream().map(Entry::cell).toList();
+    return CardContent.of(List.of(new Row(Kind.ENTRIES, "", "", cells)));
   }
 
   /// Whether a card shows a version. Operations have none, unless a lesson hides the rule. Gossip
@@ -134,17 +133,13 @@ public final class CardContents {
   }
 
   /// Returns what the card shows in place of a row.
-  private List<Row> shown(Row row, NodeSnapshot node, List<Row> before, List<Slice> slices) {
+  private List<Row> shown(Row row, NodeSnapshot node, List<Row> before) {
     return switch (row.kind()) {
-      case BAR ->
-          List.of(
-              replicas.style() == EntryStyle.DOT
-                  ? Slice.progress(slices)
-                  : marked(row, node, before));
-      case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
+      case BAR -> replicas.style() == EntryStyle.DOT ? List.of() : List.of(marked(row, node, before));
+ case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
       case PRINTED ->
           node.isRunning() ? List.of(printed.row(row, node.state(), earlier(node))) : List.of();
-      case PROGRESS, VERSION, TEXT, WARNING, DOTS, DELIVERED, BUFFERED, OPERATION -> List.of(row);
+      case VERSION, TEXT, WARNING, DOTS, DELIVERED, BUFFERED, OPERATION -> List.of(row);
     };
   }
 
@@ -173,7 +168,9 @@ public final class CardContents {
       if (cell.isEmpty() && marks.isOpened(node.name()) && !knows(node, replica)) {
         its.add(Mark.UNKNOWN);
       }
-      cells.add(its.isEmpty() ? cell : cell.with(its));
+      // An empty entry that lacks updates is a socket in their colour.
+      var shown = its.contains(Mark.MISSING) ? cell.coloured(replicas.colour(replica)) : cell;
+      cells.add(its.isEmpty() ? cell : shown.with(its));
     }
     return row.with(cells);
   }
@@ -231,7 +228,7 @@ public final class CardContents {
     for (var update : snapshot.cartLedger().between(node.state().history(), missing)) {
       if (update.operation() instanceof Operation.OnCart operation) {
         var author = update.replica();
-        var cell = new Cell(replicas.label(author), "", Replicas.colour(author.name()), 1);
+        var cell = new Cell(replicas.label(author), "", replicas.colour(author), 1);
         authors.put(operation.item(), cell.with(Set.of(Mark.MISSING)));
       }
     }

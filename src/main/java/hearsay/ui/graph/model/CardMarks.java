@@ -1,5 +1,6 @@
 package hearsay.ui.graph.model;
 
+import java.util.OptionalInt;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /// The input that decides which entries the cards emphasise.
 ///
@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 /// @param pointedAt the nodes whose entries a lesson points at
 /// @param isStateHidden whether cards omit the state, whose form reveals the counter type
 /// @param clockMillis the time on a correct clock; empty if cards show no running clock
-/// @param lag the nodes to show as behind; [Lag#NONE] also hides their [GossipRole]s and shades
-/// @param shades see [Shades#at]
+/// @param lag the nodes to show as behind; [Lag#NONE] also hides fills, roles and rounds
+/// @param heard see [HeardRounds#at]
 /// @param replays see [#withReplays]
 public record CardMarks(
     Map<String, ReplicaState> earlierStates,
@@ -31,7 +31,7 @@ public record CardMarks(
     boolean isStateHidden,
     OptionalLong clockMillis,
     Lag lag,
-    Map<String, Shade> shades,
+    Map<String, Integer> heard,
     Map<String, List<ReplicaState>> replays) {
   public static final CardMarks NONE = new CardMarks(Map.of(), Set.of(), false);
   public static final CardMarks STATE_HIDDEN = new CardMarks(Map.of(), Set.of(), true);
@@ -61,15 +61,15 @@ public record CardMarks(
 
   public CardMarks withClock(long millis) {
     return new CardMarks(
-        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag, shades, replays);
+        earlierStates, pointedAt, isStateHidden, OptionalLong.of(millis), lag, heard, replays);
   }
 
   public CardMarks withLag(Lag shown) {
     return new CardMarks(
-        earlierStates, pointedAt, isStateHidden, clockMillis, shown, shades, replays);
+        earlierStates, pointedAt, isStateHidden, clockMillis, shown, heard, replays);
   }
 
-  public CardMarks withShades(Map<String, Shade> shown) {
+  public CardMarks withHeard(Map<String, Integer> shown) {
     return new CardMarks(earlierStates, pointedAt, isStateHidden, clockMillis, lag, shown, replays);
   }
 
@@ -83,7 +83,7 @@ public record CardMarks(
         earlier.put(node, states.get(Math.max(0, states.size() - 2)));
       }
     });
-    return new CardMarks(earlier, pointedAt, isStateHidden, clockMillis, lag, shades, replayed);
+    return new CardMarks(earlier, pointedAt, isStateHidden, clockMillis, lag, heard, replayed);
   }
 
   public boolean isOpened(String node) {
@@ -100,8 +100,9 @@ public record CardMarks(
     return states.isEmpty() ? node : node.withState(states.getLast());
   }
 
-  @Nullable Shade shade(String node) {
-    return showsSpread() ? shades.get(node) : null;
+  OptionalInt heardRound(String node) {
+    var round = showsSpread() ? heard.get(node) : null;
+    return round == null ? OptionalInt.empty() : OptionalInt.of(round);
   }
 
   /// Reads the recent changes from the journal, so that history and exports match the live view.

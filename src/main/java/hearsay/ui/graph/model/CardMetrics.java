@@ -20,6 +20,9 @@ public record CardMetrics(
   /// The smallest legible font size for a counter value, in pixels.
   public static final double SMALLEST_VALUE = 10;
 
+  /// The width of a card's outline, in pixels. `cards.css` has it too.
+  public static final double OUTLINE = 1.5;
+
   /// The minimum font size at which a dense card is easier to read than a small card.
   private static final double SMALLEST_DENSE_EM = 16;
 
@@ -127,7 +130,7 @@ public record CardMetrics(
 
   /// The radius of the card's corners. `cards.css` has it too.
   public double corner() {
-    return (size == CardSize.TINY ? 0.55 : 0.9) * em;
+    return (size == CardSize.TINY ? 0.4 : 0.9) * em;
   }
 
   public double area() {

@@ -1,5 +1,6 @@
 package hearsay.ui.graph.model;
 
+import java.util.OptionalInt;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
@@ -9,7 +10,6 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.model.presentation.Concealed;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,45 +18,47 @@ import org.jspecify.annotations.Nullable;
 /// The immutable content of a node card.
 ///
 /// @param title the display name
+/// @param colour the index of the node's colour; negative if it has none
 /// @param shortNames what stands for a name that does not fit
 /// @param value the number, or the items of a cart; empty if the node is down
 /// @param version for example "v5"; empty if it plays no part, or if the state is unknown or lost
 /// @param isStateKnown false for a node of a trace, and for an external one that has sent no state
 /// @param port the TCP port on which the node listens; 0 if it is down or external
-/// @param slices the updates that this node has and another running node lacks
+/// @param isAuthor whether a band stands for this node's updates
 /// @param behindText for example "lacks 2 updates"; empty unless the node is behind
-/// @param shade when the node heard the latest update; null until the gossip is over
+/// @param heardRound when the node heard the latest update; empty until the gossip is over
 /// @param unconfirmed the updates in the node's state that are on fewer than W replicas
 /// @param line the latest request, event or rejection, or the time until the next round
 /// @param timeLeft the fraction of its timeout that a waiting request has left; otherwise 0
 /// @param recoveryText what a crashed node will recover, or why an external node counts as gone;
 ///   else empty
-/// @param group the index of the node's side of a partition; -1 if there is no partition
-/// @param spokenSide the brief name of that side; empty if there is no partition
+/// @param spokenSide the brief name of its side; empty if there is no partition
 /// @param isErased whether the node is down and has lost its disk; an opened card says that below
 /// @param hasQuorums whether reads or writes wait for other nodes
 /// @param armed the queued update, if any
 /// @param lost the node's lost updates, without those that were never confirmed
+/// @param tie what a writer of a tied version says, such as "+1 → v1"; else empty
 /// @param isReadOnly whether no step can be taken, which disables the buttons
 public record CardModel(
     String name,
     String title,
+    int colour,
     ShortNames shortNames,
     String value,
     String version,
     boolean isStateKnown,
     int port,
     CardContent content,
-    List<Slice> slices,
+    Fill fill,
+    boolean isAuthor,
     String behindText,
     GossipRole role,
-    @Nullable Shade shade,
+    OptionalInt heardRound,
     Tally unconfirmed,
     String line,
     LineKind lineKind,
     double timeLeft,
     String recoveryText,
-    int group,
     String spokenSide,
     NodeSnapshot.Lifecycle lifecycle,
     boolean isErased,
@@ -64,13 +66,14 @@ public record CardModel(
     boolean hasQuorums,
     @Nullable Operation armed,
     Tally lost,
-    TieMark tie,
+    String tie,
     boolean isSelected,
     boolean isReadOnly,
     CardHighlight highlight) {
   private static final Texts TEXTS = Texts.of(CardModel.class);
   private static final Texts CART = Texts.of(CardModel.class, "cart");
 
+  private static final Texts ROUNDS = Texts.of(CardModel.class, "rounds");
   private static final Texts STATE = Texts.of(CardModel.class, "state");
 
   /// The content of the status line at the bottom of a card.
@@ -115,7 +118,6 @@ public record CardModel(
   private CardModel copy(CardLine newLine, Set<Concealed> concealed, boolean isOpened) {
     boolean hasConclusions = !concealed.contains(Concealed.CONCLUSIONS);
     boolean showsTie = hasConclusions && !concealed.contains(Concealed.STATUS);
-    boolean hidesLine = !showsTie && !line.isEmpty() && line.equals(tie.correction());
     boolean hidesRecovery =
         hasConclusions
             ? lifecycle == NodeSnapshot.Lifecycle.CRASHED && concealed.contains(Concealed.FUTURE)
@@ -124,22 +126,23 @@ public record CardModel(
     return new CardModel(
         name,
         title,
+        colour,
         shortNames,
         value,
         version,
         isStateKnown,
         port,
         isOpened ? shownContent.inMemory() : shownContent,
-        hasConclusions || !concealed.contains(Concealed.PROGRESS) ? slices : List.of(),
+        hasConclusions || !fill.tellsLoss() ? fill : Fill.BLANK,
+        isAuthor,
         hasConclusions || !isBehind() ? behindText : STATE.get("behind"),
         role,
-        shade,
+        heardRound,
         unconfirmed,
-        hidesLine ? "" : newLine.text(),
-        hidesLine ? LineKind.EVENT : newLine.kind(),
+        newLine.text(),
+        newLine.kind(),
         timeLeft,
         hidesRecovery || (isOpened && isDown()) ? "" : recoveryText,
-        group,
         spokenSide,
         lifecycle,
         isErased && !isOpened,
@@ -147,7 +150,7 @@ public record CardModel(
         hasQuorums,
         armed,
         hasConclusions ? lost : Tally.ZERO,
-        showsTie ? tie : TieMark.NONE,
+        showsTie ? tie : "",
         isSelected,
         isReadOnly,
         highlight);
@@ -212,7 +215,7 @@ public record CardModel(
   public String harmText() {
     var cart = content.cart();
     return Stream.of(
-            content.correction(), tie.badge(), lostText(), cart == null ? "" : cart.anomalies())
+            content.correction(), tie, lostText(), cart == null ? "" : cart.anomalies())
         .filter(text -> !text.isEmpty())
         .findFirst()
         .orElse("");
@@ -222,19 +225,14 @@ public record CardModel(
     return !behindText.isEmpty();
   }
 
-  /// Whether the node is up to date and shows its role, whose colour then fills its tiny card.
-  public boolean hasRoleColour() {
-    return role != GossipRole.NONE && !isBehind();
+  /// Whether the node is up to date and passes its updates on in rounds.
+  public boolean isSpreading() {
+    return role == GossipRole.SPREADING && !isBehind();
   }
 
   /// What gossip writes on the card's edge: the round in which it heard, or else its role.
   public String gossipText() {
-    return shade == null ? role.text() : shade.shortText();
-  }
-
-  /// The slices on a tiny card. They would hide a shade, or a role's colour or square.
-  public List<Slice> tinySlices() {
-    return shade != null || hasRoleColour() || role == GossipRole.STOPPED ? List.of() : slices;
+    return heardRound.isEmpty() ? role.text() : ROUNDS.get("heard.short", heardRound.getAsInt());
   }
 
   public boolean hasUnconfirmed() {
@@ -287,13 +285,13 @@ public record CardModel(
                 spokenValue(),
                 behindText,
                 role.text(),
-                shade == null ? "" : shade.text(),
+                heardRound.isEmpty() ? "" : ROUNDS.get("heard", heardRound.getAsInt()),
                 content.spoken(),
                 accessibleState(),
                 emptiedText(),
                 spokenSide.isEmpty() ? "" : TEXTS.get("spoken.side", spokenSide),
                 armedText(),
-                tie.badge().isEmpty() ? lostText() : tie.badge(),
+                tie.isEmpty() ? lostText() : tie,
                 unconfirmedText(),
                 highlight.text(),
                 line.equals(statusText()) ? "" : line)

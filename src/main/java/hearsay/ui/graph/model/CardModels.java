@@ -1,9 +1,9 @@
 package hearsay.ui.graph.model;
 
+import hearsay.journal.event.NodeNames;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
-import hearsay.engine.crdt.StateHash;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
@@ -15,7 +15,6 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.text.SideNames;
 import hearsay.journal.verdict.PendingTie;
-import hearsay.journal.verdict.Verdict;
 import hearsay.journal.verdict.VersionTie;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.model.narration.Badge;
@@ -74,7 +73,7 @@ public final class CardModels {
     var apart = collapsed.others(snapshot);
     var sides = sides(snapshot, groups);
     var marks = uiState.marks();
-    var pies = marks.isStateHidden() ? Map.<StateHash, List<Slice>>of() : Slice.of(snapshot);
+    var fills = marks.showsSpread() ? new Fills(snapshot) : Fills.NONE;
     var unconfirmed = marks.isStateHidden() ? Unconfirmed.NONE : Unconfirmed.of(snapshot);
     var rounds = rounds(snapshot);
     var models = HashMap.<String, CardModel>newHashMap(apart.size());
@@ -93,40 +92,36 @@ public final class CardModels {
     for (var actual : apart) {
       var node = marks.shown(actual);
       var isReplaying = marks.isReplaying(node.name());
-      var mark = tie.filter(_ -> !isReplaying).map(it -> TieMark.of(it, node)).orElse(TieMark.NONE);
       var line = isReplaying ? CardLine.NONE : line(snapshot, node, uiState, rounds, clusterNanos);
-      line = withCorrection(isReplaying ? line : withStateNote(line, node, replicas, marks), mark);
-      var slices =
-          node.isRunning() ? pies.getOrDefault(node.state().hash(), List.of()) : List.<Slice>of();
+      line = isReplaying ? line : withStateNote(line, node, replicas, marks);
       models.put(
           node.name(),
           new CardModel(
               node.name(),
               title(snapshot, node.name()),
+              snapshot.colour(snapshot.displayName(node.name())),
               replicas.shortNames(),
               Description.value(node, format),
               contents.hasVersion(node) ? "v" + format.apply(node.shownVersion()) : "",
               node.hasKnownValue() && !node.isTraced(),
               port(node),
-              contents.of(node, slices),
-              slices,
+              contents.of(node), fills.of(node), fills.hasBandOf(node),
               isReplaying ? "" : contents.behindText(node),
               hasRoles ? GossipRole.of(node, snapshot.rounds()) : GossipRole.NONE,
-              uiState.marks().shade(node.name()),
+              marks.heardRound(node.name()),
               node.isRunning() ? unconfirmed.in(node.state()) : Tally.ZERO,
               text(line, snapshot),
               line.kind(),
               timeLeft(uiState.badges().get(node.name()), line, snapshot, clusterNanos),
               recoveryText(snapshot, node),
-              sides.getOrDefault(node.name(), Side.NONE).index(),
-              sides.getOrDefault(node.name(), Side.NONE).name(),
+              sides.getOrDefault(node.name(), ""),
               node.lifecycle(),
               node.isDown() && node.isErased(),
               snapshot.isPaused(),
               !snapshot.consistency().isEventual(),
               uiState.armed(node.name()),
               loss(snapshot, node, pending),
-              mark,
+              tie.filter(_ -> !isReplaying).map(it -> tieText(it, node)).orElse(""),
               node.name().equals(uiState.selected()),
               uiState.isReadOnly(),
               highlights.of(node.name())));
@@ -167,28 +162,26 @@ public final class CardModels {
     return snapshot.names().name(snapshot.displayName(node));
   }
 
-  private record Side(int index, String name) {
-    static final Side NONE = new Side(-1, "");
-  }
-
-  /// Returns each node's side; empty if there is no partition.
-  private static Map<String, Side> sides(ClusterSnapshot snapshot, List<Group> groups) {
-    var sides = new HashMap<String, Side>();
+  /// Returns the name of each node's side; empty if there is no partition.
+  private static Map<String, String> sides(ClusterSnapshot snapshot, List<Group> groups) {
+    var sides = new HashMap<String, String>();
     if (groups.size() > 1) {
       for (var group : groups) {
-        var side = new Side(group.index(), SideNames.brief(snapshot, group));
+        var side = SideNames.brief(snapshot, group);
         group.members().forEach(node -> sides.put(node, side));
       }
     }
     return sides;
   }
 
-  /// Only a current request or a refusal matters more than the value that a card should show.
-  private static CardLine withCorrection(CardLine line, TieMark tie) {
-    var isTaken = line.kind().isRequest() || line.kind() == CardModel.LineKind.REFUSAL;
-    return isTaken || tie.correction().isEmpty()
-        ? line
-        : new CardLine(tie.correction(), CardModel.LineKind.WARNING);
+  /// Names what a writer of a tie wrote, and no winner, unless it has lost other updates too.
+  private static String tieText(VersionTie tie, NodeSnapshot node) {
+    var written = tie.writers().get(node.name());
+    return written != null
+            && node.isRunning()
+            && (node.lost().equals(Tally.ZERO) || node.lost().equals(written))
+        ? NodeNames.signed(written) + " → v" + NumberText.of(tie.version())
+        : "";
   }
 
   /// Explains a node's new, unused entry.
@@ -290,25 +283,5 @@ public final class CardModels {
 
   private static long realNanos(ClusterSnapshot snapshot, long clusterNanos) {
     return (long) (clusterNanos / Math.max(1e-9, snapshot.clockRate()));
-  }
-
-  /// Whether all running nodes, including external ones, have converged on the correct state.
-  public static boolean isConverged(ClusterSnapshot snapshot) {
-    if (snapshot.running().isEmpty() || !snapshot.isAgreed()) {
-      return false;
-    }
-    var own = snapshot.running().getFirst();
-    // Other rules need the verdict: a duplicate and a loss can cancel out in their sum.
-    var isSumRight =
-        snapshot.rule().isStateBasedCounter()
-            && own.shownValue().equals(snapshot.operations().value())
-            && snapshot.nodes().values().stream().allMatch(node -> node.lost().equals(Tally.ZERO));
-    // The local sum does not include updates made by external nodes.
-    return (isSumRight || Verdict.of(snapshot).isConverged())
-        && snapshot.nodes().values().stream()
-            .filter(node -> node.isExternal() && node.hasKnownValue() && !snapshot.isGone(node))
-            .allMatch(node ->
-                node.shownHash().equals(own.shownHash())
-                    && !snapshot.external().isUnreachable(node));
   }
 }

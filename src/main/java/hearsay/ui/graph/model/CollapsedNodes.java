@@ -1,5 +1,7 @@
 package hearsay.ui.graph.model;
 
+import hearsay.journal.description.Description.Cell;
+import java.util.OptionalInt;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
@@ -94,24 +96,19 @@ public record CollapsedNodes(Set<String> members) {
 
   CardModel model(boolean isSelected, boolean isReadOnly) {
     return new CardModel(
-        NAME,
-        NAME,
+        NAME, NAME, Cell.NEUTRAL,
         ShortNames.NONE,
         String.valueOf(members.size()),
         "",
         false,
         0,
         CardContent.NONE,
-        List.of(),
-        "",
-        GossipRole.NONE,
-        null,
+        Fill.BLANK, false, "", GossipRole.NONE, OptionalInt.empty(),
         Tally.ZERO,
         TEXTS.get("crowd.click"),
         CardModel.LineKind.EVENT,
         0,
         "",
-        -1,
         "",
         NodeSnapshot.Lifecycle.FOREIGN,
         false,
@@ -119,7 +116,7 @@ public record CollapsedNodes(Set<String> members) {
         false,
         null,
         Tally.ZERO,
-        TieMark.NONE,
+        "",
         isSelected,
         isReadOnly,
         CardHighlight.NONE);

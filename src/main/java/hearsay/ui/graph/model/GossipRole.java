@@ -27,6 +27,11 @@ public enum GossipRole {
     return node.isRunning() && rounds.hasStopped(node.name()) ? STOPPED : NONE;
   }
 
+  /// Returns the radius of a card's corners. A node that has stopped has square ones.
+  public double corner(double usual) {
+    return this == STOPPED ? 0 : usual;
+  }
+
   /// The role in one word; empty for [#NONE].
   public String text() {
     return switch (this) {

@@ -53,7 +53,6 @@ function showNode(node, time, since, isMoving, words) {
   card.setAttribute('class', state ? 'node ' + state.style : '');
   if (!state || !box) return;
   card.setAttribute('transform', `translate(${box.x} ${box.y})`);
-  card.style.setProperty('--strength', `${state.strength ?? 0}%`);
   card.innerHTML = markup(face) + markup(names[valueAt(node.titles, time)]);
   card.prepend(Object.assign(svg('title'), { textContent: state.spoken || state.title }));
   if (isTagged) tagName(card, box, state.title);

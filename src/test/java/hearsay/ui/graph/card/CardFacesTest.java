@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.ui.draw.Palette;
 import static hearsay.ui.OnFx.onFx;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -157,7 +158,7 @@ class CardFacesTest {
       var graph = new Pane(card);
       graph.getStyleClass().add("graph");
       LabTheme.apply(new Scene(graph), lab.appearance());
-      card.show(requireNonNull(models.get("n1")), size);
+      card.show(requireNonNull(models.get("n1")), size, Palette.of(false));
       card.resize(size.width(), size.height());
       graph.applyCss();
       card.layout();

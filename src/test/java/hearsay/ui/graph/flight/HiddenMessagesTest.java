@@ -169,7 +169,7 @@ class HiddenMessagesTest {
     var journal = story.spread(1);
 
     assertThat(new SeenSymbols().drawn(shown, journal, filter.shown()))
-        .contains(Symbol.MESSAGE)
+        .contains(Symbol.FILL)
         .doesNotContain(Symbol.REDUNDANT);
     assertThat(new SeenSymbols().drawn(shown, journal, ShownMessages.ALL))
         .contains(Symbol.REDUNDANT);

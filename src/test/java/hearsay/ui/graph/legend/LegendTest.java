@@ -20,14 +20,14 @@ class LegendTest {
   private static final Texts TEXTS = Texts.of(Legend.class, "symbols");
 
   @ParameterizedTest
-  @CsvSource({"OPERATIONS_ARRIVAL, operation", "OPERATIONS_FIFO, delivered operation"})
+  @CsvSource({"OPERATIONS_ARRIVAL, fill", "OPERATIONS_FIFO, fill delivered"})
   void explainsTheVectorOnlyIfCardsShowIt(Rule rule, String items) throws Exception {
     var now = Stories.record(rule, "nodes 2; n1+1>m1").journal().latest();
 
     var words =
         onFx(() -> {
           var legend = new Legend();
-          legend.show(Set.of(Symbol.VERSION, Symbol.MESSAGE), now, false);
+          legend.show(Set.of(Symbol.VERSION, Symbol.FILL), now, false);
           return legend.getChildren().stream().map(it -> ((Label) it).getText()).toList();
         });
 

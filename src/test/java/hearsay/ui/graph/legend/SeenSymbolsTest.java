@@ -27,7 +27,7 @@ class SeenSymbolsTest {
         .contains(Symbol.REDUNDANT)
         .doesNotContain(Symbol.LOST);
     assertThat(seen.before(spread, journal))
-        .containsExactly(Symbol.VERSION, Symbol.MESSAGE, Symbol.COMPARED);
+        .containsExactly(Symbol.VERSION);
     assertThat(seen.before(updated, journal)).containsExactly(Symbol.VERSION);
     assertThat(seen.before(idle, journal)).isEmpty();
   }
@@ -49,13 +49,13 @@ class SeenSymbolsTest {
   }
 
   @Test
-  void beingBehindIsExplainedFromTheFirstUpdate() {
+  void theFillIsExplainedFromTheFirstUpdate() {
     var idle = story.snapshot();
     var updated = story.click("n1", 1).snapshot();
     var journal = story.spread(1);
 
     assertThat(seen.drawn(idle, journal, ShownMessages.ALL)).isEmpty();
-    assertThat(seen.drawn(updated, journal, ShownMessages.ALL)).contains(Symbol.BEHIND);
+    assertThat(seen.drawn(updated, journal, ShownMessages.ALL)).contains(Symbol.FILL);
   }
 
   @Test

@@ -35,13 +35,13 @@ class CardModelsTest {
   @Test
   void groupIsShownOnlyWhenThereAreSeveral() {
     var world = GraphWorld.mesh(2);
-    assertThat(shown(world, NONE).values()).allMatch(card -> card.group() == -1);
+    assertThat(shown(world, NONE).values()).allMatch(card -> card.spokenSide().isEmpty());
 
     world.severBoth("n1", "n2");
 
     assertThat(shown(world, NONE).values())
-        .extracting(CardModel::group)
-        .containsExactlyInAnyOrder(0, 1);
+        .extracting(CardModel::spokenSide)
+        .containsExactlyInAnyOrder("A", "B");
   }
 
   /// The journal keeps it in English.

@@ -89,11 +89,9 @@ class CardStatesTest {
     var cards = Stream.of("n1", "n9", "n2", "n3").map(name -> card(large, name)).toList();
 
     assertThat(cards).map(CardModel::value).containsExactly("1", "1", "0", "0");
-    assertThat(cards).map(CardModel::slices).doesNotHaveDuplicates();
+    var fills = new Fills(large.snapshot());
+    assertThat(cards).map(card -> fills.of(large.node(card.name()))).doesNotHaveDuplicates();
     assertThat(cards).map(CardModel::content).doesNotHaveDuplicates();
-    assertThat(cards)
-        .allMatch(card ->
-            card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).slices().isEmpty());
   }
 
   @Test
@@ -116,22 +114,9 @@ class CardStatesTest {
   }
 
   @Test
-  void slicesShowOnlyUpdatesThatSomeNodeLacks() {
-    var run = Story.of(Rule.PN, names(3)).click("n1", 5).tell("n1", "n2").tell("n1", "n3");
-    assertThat(card(run, "n1").slices()).isEmpty();
-
-    run.click("n2", 1).tell("n2", "n3").click("n2", 1);
-
-    assertThat(card(run, "n1").slices()).isEmpty();
-    assertThat(card(run, "n2").slices()).containsExactly(new Slice(1, 0, 1));
-    assertThat(card(run, "n3").slices()).containsExactly(new Slice(1, 0, 0.5));
-  }
-
-  @Test
   void versionedCardDoesNotRepeatItsPair() {
     var versioned = Story.of(Rule.VERSIONED, names(2)).click("n1", 1);
     versioned.click("n2", 1).click("n2", -1);
-    assertThat(card(versioned, "n2").slices()).containsExactly(new Slice(Cell.NEUTRAL, 0, 1));
 
     var card = card(versioned.tell("n2", "n1"), "n1");
 

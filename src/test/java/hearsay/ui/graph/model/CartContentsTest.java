@@ -177,13 +177,6 @@ class CartContentsTest {
   }
 
   @Test
-  void agreementOnAnUnexpectedCartIsNotShownAsConverged() {
-    assertThat(List.of(Rule.LWW, Rule.SIBLINGS, Rule.OR_SET))
-        .map(rule -> CardModels.isConverged(new CartWorld(rule, 2).play(CONFLICT).snapshot()))
-        .containsExactly(false, false, true);
-  }
-
-  @Test
   void screenReaderHearsTheItemsOfEveryNode() {
     var snapshot = new CartWorld(Rule.LWW, 2).play("n1+milk n1+eggs").snapshot();
 

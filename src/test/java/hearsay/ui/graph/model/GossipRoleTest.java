@@ -40,25 +40,14 @@ class GossipRoleTest {
   }
 
   @Test
-  void slicesDoNotCoverTheSquareOfAStoppedNodeThatIsBehind() throws Exception {
-    var now =
-        PlayedStory.of("nodes 2; gossip push stop after 1; cut n1-n2; n1+1; round; n2+1").latest();
-    var card = firstCard(now, Lag.of(now));
-
-    assertThat(card.slices()).isNotEmpty();
-    assertThat(card.tinySlices()).isEmpty();
-  }
-
-  @Test
   void storyQuestionKeepsTheColoursButNotTheCountOfMissingUpdates() throws Exception {
     var now = PlayedStory.of("nodes 2; gossip push; n1+1; n2+1").latest();
     var card = firstCard(now, Lag.of(now));
     var asked = card.without(Set.of(Concealed.CONCLUSIONS, Concealed.STATUS));
 
     assertThat(asked.role()).isEqualTo(GossipRole.SPREADING);
-    assertThat(asked.slices()).isEqualTo(card.slices()).isNotEmpty();
+    assertThat(asked.fill()).isEqualTo(card.fill()).isNotEqualTo(Fill.BLANK);
     assertThat(asked.behindText()).isEqualTo(Wording.CARD_STATE.text("behind"));
-    assertThat(card.without(Set.of(Concealed.CONCLUSIONS, Concealed.PROGRESS)).slices()).isEmpty();
   }
 
   @Test

@@ -2,7 +2,6 @@ package hearsay.ui.graph.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Story;
 import hearsay.ui.model.presentation.Concealed;
@@ -39,22 +38,21 @@ class TieMarkTest {
   }
 
   @Test
-  void bothWritersAreMarkedAndSayWhatTheValueShouldBe() {
-    var correction = Texts.of(TieMark.class, "rule").get("wrong.counter", 2);
+  void eachWriterHasOneLabel() {
     assertThat(cards()).map(CardModel::harmText).containsExactly("+1 → v1", "+1 → v1", "");
-    assertThat(cards()).map(it -> it.line().equals(correction)).containsExactly(true, true, false);
+    assertThat(cards()).noneMatch(card -> card.lineKind() == CardModel.LineKind.WARNING);
   }
 
   @Test
-  void aLessonThatHidesTheStatusHidesWhatTheValueShouldBe() {
-    assertThat(cards().getFirst().without(Set.of(Concealed.STATUS)).line()).isEmpty();
+  void aLessonThatHidesTheStatusHidesTheTie() {
+    assertThat(cards().getFirst().without(Set.of(Concealed.STATUS)).tie()).isEmpty();
   }
 
   @Test
   void anOpenQuestionHidesTheMarks() {
     assertThat(cards().subList(0, 2))
         .map(card -> card.without(Set.of(Concealed.CONCLUSIONS)))
-        .allMatch(card -> card.harmText().isEmpty() && card.line().isEmpty())
+        .allMatch(card -> card.harmText().isEmpty())
         .noneMatch(card -> card.lineKind() == CardModel.LineKind.WARNING);
   }
 }

@@ -2,9 +2,7 @@ package hearsay.ui.graph.style;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.ui.draw.Palette;
-import hearsay.ui.graph.model.Shade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,15 +66,20 @@ class ColorAccessibilityTest {
     }
   }
 
-  @Test
-  void boldTextIsLegibleOnEveryShade() {
-    for (var palette : List.of(Palette.of(false), Palette.of(true))) {
-      for (var style : GossipStyle.values()) {
-        for (int percent = 0; percent <= 100; percent++) {
-          var shade = new Shade(0, style, percent / 100.0);
-          var ink = shade.isStrong() ? palette.onNode() : palette.ink();
-          assertThat(contrast(ink, shade.fill(palette))).as("%s", shade).isGreaterThanOrEqualTo(3);
-        }
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void bandsDifferFromEachOtherAndFromABlankCard(boolean isDark) {
+    var palette = Palette.of(isDark);
+    var bands = IntStream.range(-1, Palette.NODE_COLORS).mapToObj(palette::band).toList();
+
+    for (int i = 0; i < bands.size(); i++) {
+      int band = bands.get(i);
+      // Lightness alone tells a band from a blank one, in grey and on a weak projector.
+      assertThat(contrast(band, palette.surface())).isGreaterThan(1.4);
+      assertThat(contrast(band, palette.ink())).isGreaterThan(4.5);
+      assertThat(contrast(band, palette.accent())).isGreaterThan(3.5);
+      for (int other : bands.subList(0, i)) {
+        assertThat(Arrays.asList(VISIONS)).allMatch(it -> deltaE(band, other, it) > 10);
       }
     }
   }

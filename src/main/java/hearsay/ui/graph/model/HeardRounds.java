@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads from a journal in which round each node heard the latest update. It reads the entries of a
 /// curve only once. Not thread-safe.
-public final class Shades {
+public final class HeardRounds {
   private record Source(Journal journal, long position, int rounds) {}
 
   private final Map<String, Integer> heard = new HashMap<>();
   private @Nullable Source source;
 
-  /// Returns the shade of each node that is up to date. There are none until the gossip is over, or
+  /// Returns the round of each node that is up to date. There are none until the gossip is over, or
   /// if the journal has discarded the update.
-  public Map<String, Shade> at(Journal journal, ClusterSnapshot now) {
+  public Map<String, Integer> at(Journal journal, ClusterSnapshot now) {
     var curve = Settling.finishedCurve(now).orElse(null);
     if (curve == null || curve.position() < journal.begin()) {
       source = null;
@@ -36,14 +36,14 @@ public final class Shades {
       read(journal, curve, now.position());
     }
 
-    var shades = new HashMap<String, Shade>();
+    var rounds = new HashMap<String, Integer>();
     for (var node : GossipRounds.upToDate(now.running())) {
       var round = heard.get(node.name());
       if (round != null && node.state().hasUpdate()) {
-        shades.put(node.name(), Shade.of(round, curve));
+        rounds.put(node.name(), round);
       }
     }
-    return Collections.unmodifiableMap(shades);
+    return Collections.unmodifiableMap(rounds);
   }
 
   /// Notes the round of each node's last change, which is the one that brought it up to date.
