@@ -63,7 +63,7 @@ record PaintedCard(
       box.grown(FRAME / 2).dashes(surface, FRAME, 2 * FRAME, FRAME, palette.cut());
     }
     if (isSpreading || hasStopped) {
-      draw(surface, HEAVY, isSpreading ? palette.spreading() : palette.muted());
+      draw(surface, HEAVY, isSpreading ? palette.spreading() : palette.ink());
     } else {
       draw(surface, isAuthor ? HEAVY : 0, isAuthor ? palette.node(colour) : palette.link());
     }

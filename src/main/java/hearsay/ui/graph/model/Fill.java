@@ -46,10 +46,12 @@ public record Fill(List<Band> bands, boolean tellsLoss) {
       double top = isFull ? body.y() : Math.rint(body.bottom() - body.height() * band.level / FULL);
       double leftCorner = i == 0 ? corner : 0;
       double rightCorner = i == bands.size() - 1 ? corner : 0;
-      if (band.level > 0) {
+      double width = edge(body, i + 1) - left;
+      // A card has no size before its first layout.
+      if (band.level > 0 && width > 0 && top < body.bottom()) {
         areas.add(
             new Area(
-                new Box(left, top, edge(body, i + 1) - left, body.bottom() - top),
+                new Box(left, top, width, body.bottom() - top),
                 new Corners(
                     isFull ? leftCorner : 0, isFull ? rightCorner : 0, rightCorner, leftCorner),
                 band.colour));
