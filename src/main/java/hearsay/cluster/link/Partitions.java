@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -130,6 +131,25 @@ public final class Partitions {
   /// Selects the links between some nodes and all others.
   public static Cut apart(Set<String> side, Collection<Link> links) {
     return between(List.of(side), links, TEXTS.get("cut.apart", NodeNames.list(side)));
+  }
+
+  /// Returns the split that is the same as cutting some links, if they divide a side and there is
+  /// one.
+  ///
+  /// @param cut both directions of each link
+  public static Optional<Cut> asSplit(Set<Link> cut, ClusterSnapshot now) {
+    var links = List.copyOf(now.links().keySet());
+    var open =
+        now.links().values().stream()
+            .filter(it -> !it.faults().isSevered())
+            .map(LinkSnapshot::link)
+            .collect(Collectors.toSet());
+    var sides = new Sides(links, link -> open.contains(link) && !cut.contains(link)).all();
+    var split = between(sides, links, "");
+    return open.stream().anyMatch(cut::contains)
+            && open.stream().allMatch(link -> cut.contains(link) == split.links().contains(link))
+        ? Optional.of(split)
+        : Optional.empty();
   }
 
   /// Whether the nodes can all reach each other over the given links, without any other node.

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -68,6 +69,14 @@ final class Sides {
     return from == null || to == null || from.reached().contains(to.first())
         ? Optional.empty()
         : Optional.of(new Link(from.first(), to.first()));
+  }
+
+  /// Returns the nodes of each side.
+  List<Set<String>> all() {
+    var members = new TreeMap<String, Set<String>>(NodeNames.ORDER);
+    sideOf.forEach(
+        (node, side) -> members.computeIfAbsent(side.first(), _ -> new HashSet<>()).add(node));
+    return List.copyOf(members.values());
   }
 
   /// Whether some side holds all of these nodes. A node without links is on no side.

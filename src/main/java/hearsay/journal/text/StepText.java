@@ -65,8 +65,7 @@ public final class StepText {
           case Step.Round(var node) ->
               node == null ? TEXTS.get("move.round.any") : TEXTS.get("move.round", node);
           case Step.Cut(var links) -> TEXTS.get("move.cut", links(links));
-          case Step.Split it ->
-              TEXTS.get("move.split", it.sides(ProcessNames::displayed, NodeNames::list));
+          case Step.Split it -> split(it);
           case Step.Isolate(var node) -> TEXTS.get("move.isolate", node);
           case Step.Heal(var links) ->
               links.isEmpty() ? TEXTS.get("move.heal.all") : TEXTS.get("move.heal", links(links));
@@ -96,6 +95,18 @@ public final class StepText {
           case Step.SetGossip(var mode) -> TEXTS.get("move.gossip", GossipText.of(mode));
           case Step.SetManual(boolean isOn) -> TEXTS.get("move.manual", isOn ? 1 : 0);
         });
+  }
+
+  /// Gives the sizes of the sides if their nodes are too many to list.
+  private static String split(Step.Split step) {
+    boolean isCounted =
+        step.groups().size() > 1
+            && step.groups().stream().anyMatch(it -> NodeNames.countListed(it.size()) < it.size());
+    return isCounted
+        ? TEXTS.get(
+            "move.split.sizes",
+            step.sides(ProcessNames::displayed, side -> Integer.toString(side.size())))
+        : TEXTS.get("move.split", step.sides(ProcessNames::displayed, NodeNames::list));
   }
 
   private static String updates(Step.Together step) {

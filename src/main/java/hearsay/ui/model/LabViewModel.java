@@ -215,7 +215,7 @@ public final class LabViewModel implements AutoCloseable {
     activity = new UserActivity(settings.activity());
     hints = new FirstHints(activity.followedHints());
     panes = new PaneChoice(settings, appearance.levelProperty());
-    links = new LinkCommands(gate, captions);
+    links = new LinkCommands(gate, captions, () -> partitions().leftToRight());
     nodes = new NodeCommands(gate, captions, notices, () -> choice().askForLog(true));
     operations = new OperationCommands(gate, captions);
     pace = new PaceControl(gate, captions, run.settings().hopNanos(), timeline.speedProperty());

@@ -20,10 +20,12 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.beans.property.ReadOnlyBooleanProperty;
@@ -45,11 +47,13 @@ public final class LinkCommands {
   private final CommandGate faultGate;
   private final MessageCommands messages;
   private final Captions captions;
+  private final Supplier<List<String>> leftToRight;
   private final ReadOnlyBooleanWrapper somethingToHeal = new ReadOnlyBooleanWrapper();
   private final ReadOnlyObjectWrapper<Set<Link>> preview = new ReadOnlyObjectWrapper<>(Set.of());
   private int linksSeen;
 
-  public LinkCommands(CommandGate gate, Captions captions) {
+  /// @param leftToRight the nodes as they stand on the stage
+  public LinkCommands(CommandGate gate, Captions captions, Supplier<List<String>> leftToRight) {
     cuts = gate.requiring(Control.CUT);
     heals = gate.requiring(Control.HEAL);
     partitions = gate.requiring(Control.PARTITION);
@@ -57,6 +61,7 @@ public final class LinkCommands {
     faultGate = gate.requiring(Control.EVERYTHING);
     messages = new MessageCommands(gate, captions);
     this.captions = captions;
+    this.leftToRight = leftToRight;
   }
 
   /// The commands for the messages on these links.
@@ -172,9 +177,19 @@ public final class LinkCommands {
         });
   }
 
-  /// Cuts both directions of each link.
+  /// Cuts both directions of each link. If several links divide a side, the step is a split.
   public void cut(Set<Link> links) {
-    act(cuts, TEXTS.get("links.cutting"), sides -> cut(sides, links));
+    var order = leftToRight.get();
+    boolean maySplit =
+        partitions.refusal().isEmpty()
+            && links.stream().map(Link::undirected).distinct().count() > 1;
+    act(
+        cuts,
+        TEXTS.get("links.cutting"),
+        sides -> {
+          var split = maySplit ? asSplit(sides, links, order) : Optional.<Step>empty();
+          return split.isPresent() ? take(sides, split.get()) : cut(sides, links);
+        });
   }
 
   /// Heals both directions of each link.
@@ -286,6 +301,20 @@ public final class LinkCommands {
   private static String cut(StepTargets sides, Set<Link> links) throws IOException {
     var present = bothWays(sides, links);
     return present.isEmpty() ? TEXTS.get("links.nothing") : take(sides, new Step.Cut(present));
+  }
+
+  /// The clusters of a comparison may have different topologies, and so different sides. A split
+  /// cannot name an external node.
+  private static Optional<Step> asSplit(StepTargets sides, Set<Link> links, List<String> order) {
+    var cut = bothWays(sides, links);
+    var splits =
+        sides.all().stream()
+            .map(side -> side.journal().latest())
+            .map(now -> Partitions.asSplit(cut, now).filter(_ -> !now.hasSeenExternal()))
+            .map(split -> split.map(it -> it.inOrderOf(order).step()))
+            .distinct()
+            .toList();
+    return splits.size() == 1 ? splits.getFirst() : Optional.empty();
   }
 
   private static String sever(StepTargets sides, Cut cut) throws IOException {

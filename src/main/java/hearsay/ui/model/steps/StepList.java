@@ -1,11 +1,13 @@
 package hearsay.ui.model.steps;
 
 import hearsay.base.text.ProcessNames;
+import hearsay.engine.crdt.Operation;
 import hearsay.journal.event.Command;
 import hearsay.journal.event.Step;
 import hearsay.journal.steps.TakenStep;
 import hearsay.journal.text.GossipText;
 import hearsay.journal.text.StepText;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -85,6 +87,59 @@ public record StepList(
       case ANSWER -> "✓";
       case ASK -> "?";
     };
+  }
+
+  /// Chips that are drawn as one, which leads to the last of them.
+  ///
+  /// @param sum what their steps add to a counter
+  public record Stack(Chip last, int sum) {}
+
+  /// Joins equal updates of a counter that follow each other, as in "n1+12". A stack ends at the
+  /// moment shown, so *Back* and *Next* move its steps one by one.
+  public List<Stack> stacks() {
+    var stacks = new ArrayList<Stack>();
+    long sum = 0;
+    for (int index = 0; index < chips.size(); index++) {
+      var chip = chips.get(index);
+      long amount = amount(chip);
+      sum += amount;
+      boolean isContinued =
+          amount != 0
+              && index + 1 < chips.size()
+              && repeats(chip, chips.get(index + 1))
+              && Math.abs(sum + amount) <= Integer.MAX_VALUE;
+      if (!isContinued) {
+        stacks.add(new Stack(chip, (int) sum));
+        sum = 0;
+      }
+    }
+    return stacks;
+  }
+
+  /// Returns what a chip's step adds to a counter; 0 unless it is an update without a name or note.
+  private int amount(Chip chip) {
+    return !chip.isWords()
+            && !notes.containsKey(chip.step())
+            && steps.get(chip.step()) instanceof Step.Operate(_, Operation.OnCounter update, _)
+        ? update.signedAmount()
+        : 0;
+  }
+
+  private String node(Chip update) {
+    return ((Step.Operate) steps.get(update.step())).node();
+  }
+
+  private boolean repeats(Chip update, Chip next) {
+    return next.kind() == update.kind()
+        && next.isTaken() == update.isTaken()
+        && amount(next) == amount(update)
+        && node(next).equals(node(update));
+  }
+
+  public String label(Stack stack) {
+    return stack.sum() == amount(stack.last())
+        ? label(stack.last())
+        : processNames.in(() -> label(new Step.Operate(node(stack.last()), stack.sum())));
   }
 
   public List<String> labels() {

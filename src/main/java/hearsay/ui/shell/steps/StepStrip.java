@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class StepStrip extends VBox {
   private static final Texts TEXTS = Texts.of(StepStrip.class);
 
-  /// The most steps that the strip holds on either side of the moment shown.
+  /// The most chips that the strip holds on either side of the moment shown.
   private static final int REACH = 30;
 
   /// Where the latest step stands in a list that is too long for the strip, from left to right.
@@ -161,11 +161,12 @@ public final class StepStrip extends VBox {
 
   private List<Label> chips(StepList list) {
     var all = new ArrayList<Label>();
-    int taken = (int) list.chips().stream().filter(Chip::isTaken).count();
-    int end = Math.min(list.chips().size(), taken + REACH);
+    var stacks = list.stacks();
+    int taken = (int) stacks.stream().filter(it -> it.last().isTaken()).count();
+    int end = Math.min(stacks.size(), taken + REACH);
     latest = null;
     for (int index = Math.max(0, taken - REACH); index < end; index++) {
-      var label = label(list, list.chips().get(index));
+      var label = label(list, stacks.get(index));
       if (index == taken - 1) {
         label.getStyleClass().add("latest");
         latest = label;
@@ -175,8 +176,9 @@ public final class StepStrip extends VBox {
     return all.isEmpty() ? List.of(hint) : all;
   }
 
-  private Label label(StepList list, Chip chip) {
-    var label = new Label(list.label(chip));
+  private Label label(StepList list, StepList.Stack stack) {
+    var chip = stack.last();
+    var label = new Label(list.label(stack));
     label.getStyleClass().addAll("step", chip.isTaken() ? "taken" : "ahead");
     if (chip.kind() != Chip.Kind.STEP) {
       var kind = chip.kind().name().toLowerCase(Locale.ROOT);

@@ -35,7 +35,7 @@ class PickedSideTest {
 
   private static void pickWith(RunController run, Control unlocked, String... nodes) {
     var captions = new Captions();
-    new LinkCommands(new CommandGate(run, captions, () -> Set.of(unlocked)), captions)
+    new LinkCommands(new CommandGate(run, captions, () -> Set.of(unlocked)), captions, List::of)
         .makeSide(Set.of(nodes));
   }
 
