@@ -77,12 +77,12 @@ class DetailTest {
   @Test
   void keysAreTranslatedAtEveryDepthAndLiteralsNever() {
     var texts = Texts.of(Detail.class, "details");
-    var detail = Detail.of("card.refused", Detail.of("write.failed", "link cut"));
+    var detail = Detail.of("operation.overtaken", Detail.of("write.failed", "link cut"));
     var english = detail.text();
     for (var language : Language.ALL) {
       Language.set(language);
       assertThat(detail.text())
-          .isEqualTo(texts.get("card.refused", texts.get("write.failed", "link cut")));
+          .isEqualTo(texts.get("operation.overtaken", texts.get("write.failed", "link cut")));
       assertThat(detail).hasToString(english);
     }
   }

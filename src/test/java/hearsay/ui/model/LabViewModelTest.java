@@ -6,6 +6,7 @@ import static hearsay.base.text.Wording.LAB;
 import static hearsay.base.text.Wording.VERDICT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
 import hearsay.engine.crdt.Rule;
@@ -260,6 +261,7 @@ class LabViewModelTest {
 
     viewModel.operations().operate("n1", -1);
     lab.until(() -> viewModel.operations().refusals().containsKey("n1"));
+    assertThat(viewModel.operations().refusals()).containsValue(Detail.of("card.refused.zero"));
     viewModel.operations().operate("n1", 1);
 
     assertThat(viewModel.operations().refusals()).isEmpty();

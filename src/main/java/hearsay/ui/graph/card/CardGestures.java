@@ -1,7 +1,6 @@
 package hearsay.ui.graph.card;
 
 import hearsay.ui.control.MouseClicks;
-import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CollapsedNodes;
@@ -162,10 +161,8 @@ public final class CardGestures {
   private void openMenu(double screenX, double screenY) {
     hideMenu();
     var opened = cardMenu.of(card.name());
-    if (card.getStyleClass().contains("tiny")) {
-      // The menu would otherwise inherit the tiny card's font size.
-      opened.setStyle(Styles.fontSize(TextSize.of(appearance).preferred()));
-    }
+    // The menu would otherwise inherit the card's font size.
+    opened.setStyle(Styles.fontSize(appearance.textSize().get()));
     opened.show(card, screenX, screenY);
     menu = opened;
   }

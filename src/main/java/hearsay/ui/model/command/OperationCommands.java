@@ -28,6 +28,9 @@ public final class OperationCommands {
   private static final Texts TEXTS = Texts.of(OperationCommands.class);
   private static final String DOUBT = "card.in_doubt";
 
+  /// The longest reason that fits on a card.
+  private static final int MAX_CARD_CHARACTERS = 22;
+
   private final CommandGate gate;
   private final Captions captions;
   private final ArmedOperations armed = new ArmedOperations();
@@ -61,8 +64,8 @@ public final class OperationCommands {
     armed.updates().bindBidirectional(others.armed.updates());
   }
 
-  /// The reason why each node's last update was refused or has an unknown outcome. A node is
-  /// removed from the map when it makes another update, crashes or restarts.
+  /// A card's few words for each node whose last update was refused or has an unknown outcome. A
+  /// node is removed from the map when it makes another update, crashes or restarts.
   public ObservableMap<String, Detail> refusals() {
     return refusals;
   }
@@ -226,9 +229,9 @@ public final class OperationCommands {
 
   private void trackRefusals(JournalEvent event) {
     if (event instanceof JournalEvent.OperationsRefused refused) {
-      refusals.put(refused.node(), refused.reason());
+      refusals.put(refused.node(), brief(refused.reason()));
     } else if (event instanceof JournalEvent.OperationsInDoubt doubt) {
-      refusals.put(doubt.node(), Detail.of(DOUBT, doubt.reason()));
+      refusals.put(doubt.node(), Detail.of(DOUBT));
     } else if (event instanceof JournalEvent.NodeCrashed(var node)) {
       refusals.remove(node);
     } else if (event instanceof JournalEvent.NodeFailed(var node, _)) {
@@ -240,6 +243,15 @@ public final class OperationCommands {
       refusals.computeIfPresent(
           delivered.link().to(), (_, reason) -> reason.hasKey(DOUBT) ? reason : null);
     }
+  }
+
+  /// The message bar gives the whole reason.
+  private static Detail brief(Detail reason) {
+    if (reason.hasKey("operation.zero")) {
+      return Detail.of("card.refused.zero");
+    }
+    boolean isBrief = reason.text().length() <= MAX_CARD_CHARACTERS;
+    return isBrief ? reason : Detail.of("card.refused");
   }
 
   /// Whether a message changed a state on which refusals depend. A PN-counter refuses updates only
