@@ -92,6 +92,7 @@ public final class LandingFinder {
         .flatMap(it -> it.legs().stream())
         .flatMap(leg -> Stream.ofNullable(fold.traffic().find(leg.frame())))
         .forEach(pinned::add);
+    fold.teller().rivals().forEach(pinned::add);
     if (told != null) {
       pinned.add(told.message());
     }

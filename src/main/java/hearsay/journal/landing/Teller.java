@@ -10,7 +10,9 @@ import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.spread.Exchange;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Chooses the message that is told. It is taken up when it is sent, and kept until it has ended
@@ -42,6 +44,9 @@ final class Teller {
 
   /// The nodes that have started since the latest update.
   private final Set<String> newcomers = new HashSet<>();
+
+  /// See [#rivals].
+  private final Set<Transit> rivals = new LinkedHashSet<>();
 
   private boolean isManual;
   private boolean isPaused;
@@ -85,6 +90,12 @@ final class Teller {
     return outdated;
   }
 
+  /// The questions in flight that a node has sent with a told one, to nodes that differ from it.
+  /// Any of them may get the answer that is told next, so all are shown.
+  Stream<Transit> rivals() {
+    return rivals.stream().filter(Transit::isInFlight);
+  }
+
   private boolean isRead(long clusterNanos) {
     return chosen == null || (!isManual && clusterNanos >= readAtNanos);
   }
@@ -106,6 +117,7 @@ final class Teller {
       return; // it is about to get its name
     }
     var other = new Told(message, exchange);
+    noteRivals(other);
     if (chosen != null && isSame(chosen, other)) {
       var queued = next;
       var staysOnChange = chosen.message.outcome == Outcome.TAKEN && !message.lands;
@@ -119,6 +131,29 @@ final class Teller {
     if (next != null && !next.equals(message) && changes(message, next.to())) {
       next = null;
     }
+  }
+
+  private void noteRivals(Told other) {
+    rivals.removeIf(it -> !it.isInFlight());
+    if (chosen != null
+        && isNewsQuestion(chosen)
+        && isNewsQuestion(other)
+        && isSameSend(chosen.message, other.message)) {
+      rivals.add(chosen.message);
+      rivals.add(other.message);
+    }
+  }
+
+  private static boolean isNewsQuestion(Told told) {
+    return told.exchange != null
+        && told.exchange.isNews()
+        && Exchange.isQuestion(told.message.message().kind());
+  }
+
+  private static boolean isSameSend(Transit own, Transit other) {
+    return own.isInFlight()
+        && own.from().equals(other.from())
+        && own.message().equals(other.message());
   }
 
   private static long endNanos(JournalEntry entry) {
@@ -163,9 +198,7 @@ final class Teller {
     }
     int order = rank.compareTo(rank(told));
     var own = told.message;
-    if (own.isInFlight()
-        && own.from().equals(message.from())
-        && own.message().equals(message.message())) {
+    if (isSameSend(own, message)) {
       // Of one send to several peers, which socket is written first is a matter of chance.
       return order > 0 || (order == 0 && NodeNames.ORDER.compare(message.to(), own.to()) < 0);
     }

@@ -232,6 +232,19 @@ class LandingFinderTest {
   }
 
   @Test
+  void everyQuestionWhoseAnswerMayRepairANodeIsShown() {
+    var story = Story.of(Rule.VERSIONED, "n1", "n2", "n3").click("n1", 1).tell("n1", "n2");
+    var pull = new Message.Pull(new VersionedCounter(0, 0));
+    story.happens(new JournalEvent.Stepped(new Step.Round("n3"), story.entries().size()));
+    var first = story.send("n3", "n1", pull);
+    var second = story.send("n3", "n2", pull);
+
+    assertThat(last(story.spread(1), true).moving())
+        .map(Landing::frame)
+        .containsExactlyInAnyOrder(first, second);
+  }
+
+  @Test
   void ofOneRoundTheQuestionToANodeWithNewsIsTold() throws Exception {
     var journal = Stories.record(Rule.VERSIONED, "n3+1>m1; drop m1 to n1; round at n1").journal();
 

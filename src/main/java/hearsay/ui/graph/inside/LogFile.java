@@ -1,6 +1,10 @@
 package hearsay.ui.graph.inside;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CounterState;
+import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.ReplicaState;
+import java.util.ArrayList;
 import java.util.List;
 
 /// The records in the file of a node's write-ahead log, as the journal tells them.
@@ -23,5 +27,20 @@ record LogFile(long older, List<Stored> latest) {
 
   long size() {
     return older + latest.size();
+  }
+
+  /// Whether the records show that a state has updates which the file lacks. An entry that only
+  /// older records could have counts as written.
+  boolean isBehind(ReplicaState memory) {
+    if (!(memory instanceof PnCounter all)) {
+      return !latest.isEmpty() && latest.getLast().content().lacks(memory);
+    }
+    var written =
+        latest.stream()
+            .map(it -> it.content().history())
+            .reduce(PnCounter.empty(), PnCounter::merge);
+    var known = new ArrayList<ActorId>();
+    written.forEach((replica, _) -> known.add(replica));
+    return written.lacks(older == 0 ? all : all.only(known));
   }
 }

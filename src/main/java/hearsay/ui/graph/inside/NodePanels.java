@@ -4,6 +4,7 @@ import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.crdt.Tally;
+import hearsay.engine.node.InjectedBug;
 import hearsay.engine.node.peer.PeerState;
 import hearsay.journal.Journal;
 import hearsay.journal.description.Replicas;
@@ -156,7 +157,12 @@ public final class NodePanels {
             .map(it -> NODE.get(isDamaged ? "log.damaged" : "log.replayed", it.records()))
             .orElseGet(() -> NODE.get("log.size", file.size()));
     boolean isSummary = file.size() == 1 && found.filter(it -> it.records() > 1).isPresent();
-    var note = isSummary ? NODE.get("log.summary") : "";
+    // A node logs its own update first, unless it has the bug, and those of its peers afterwards.
+    boolean isDue =
+        node.isRunning()
+            && now.environment().bug() != InjectedBug.EARLY_ACK
+            && file.isBehind(node.state());
+    var note = isDue ? NODE.get("log.due") : isSummary ? NODE.get("log.summary") : "";
     return disk(status, isDamaged ? Tone.WARNING : Tone.PLAIN, file, marked, note, now, concealed);
   }
 

@@ -120,6 +120,20 @@ class NodePanelsTest {
     assertThat(card.opened().accessibleText()).endsWith(CARD_STATE.text("emptied"));
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"PN", "VERSIONED"})
+  void anUpdateFromAPeerIsSaidToBeLoggedLaterUntilItIs(Rule rule) {
+    var story = Story.logged(rule, "n1", "n2");
+    for (int updates = 0; updates < 10; updates++) {
+      story.click("n2", 1).tell("n2", "n1");
+      assertThat(disk(story.spread(1), Time.AT_REST).note())
+          .isEqualTo(OPENED_CARD.text("log.due").lines().toList());
+
+      story.logged("n1");
+      assertThat(disk(story.spread(1), Time.AT_REST).note()).isEmpty();
+    }
+  }
+
   @Test
   void aRestartFromAnOlderCopyShowsNoValueOfTheLostFile() {
     var journal =
