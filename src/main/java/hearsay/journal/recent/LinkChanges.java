@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// Tracks what the latest cut or heal did to the sockets. Only socket events count as evidence: a
 /// trace has none, and another engine may keep its sockets open across a cut. Not thread-safe.
@@ -118,11 +119,15 @@ public final class LinkChanges {
   }
 
   /// Returns as much of the latest change as holds in `now`, unless an update, a request, a move or
-  /// a change of nodes has followed it.
+  /// a change of nodes has followed it. A cut or heal of several links is not reported.
   public Optional<Change> latest(ClusterSnapshot now) {
-    return isRewiring
-        ? change(Effect.ADDED_CUT, cut, now)
-        : change(Effect.CLOSED, closed, now).or(() -> change(Effect.OPENED, opened, now));
+    if (isRewiring) {
+      return change(Effect.ADDED_CUT, cut, now);
+    }
+    var changed = Stream.concat(cut.stream(), healed.stream()).map(Link::undirected);
+    return changed.distinct().limit(2).count() == 1
+        ? change(Effect.CLOSED, closed, now).or(() -> change(Effect.OPENED, opened, now))
+        : Optional.empty();
   }
 
   /// Whether a delivery has changed a replica since the latest change.

@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 /// @param restart the node that has just gone down
 /// @param names replace the IDs in every text, so a claim speaks of n1 and n2
 /// @param event the diagram's event, if the status describes that in place of the data
+/// @param upToDate the share of the running nodes that are up to date, from 0 to 1; 0 unless the
+///   headline's kind [shows it][Kind#showsProgress]
 public record Status(
     Claim headline,
     Optional<Claim> line,
@@ -40,7 +42,8 @@ public record Status(
     List<Link> heal,
     Optional<String> restart,
     ProcessNames names,
-    Optional<LabelledEvent> event) {
+    Optional<LabelledEvent> event,
+    double upToDate) {
   public static final String TOTALS_SEPARATOR = " · ";
 
   static final Status NONE =
@@ -58,7 +61,8 @@ public record Status(
         List.of(),
         Optional.empty(),
         names,
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   /// Whether a question withholds the verdict, and so also its explanation.

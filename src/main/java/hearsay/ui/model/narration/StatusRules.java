@@ -10,6 +10,7 @@ import hearsay.journal.recent.ManualStep;
 import hearsay.journal.recent.RecentEvents;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.verdict.Lag;
 import hearsay.journal.verdict.Verdict;
 import hearsay.ui.model.narration.cart.CartNarrator;
 import hearsay.ui.model.narration.claim.Audience;
@@ -32,6 +33,7 @@ import hearsay.ui.model.narration.manual.ManualClaim;
 import hearsay.ui.model.narration.manual.ManualNarrator;
 import hearsay.ui.model.narration.operations.OperationFacts;
 import hearsay.ui.model.narration.operations.OperationNarrator;
+import hearsay.ui.model.narration.rounds.RoundClaim;
 import hearsay.ui.model.narration.rounds.RoundNarrator;
 import hearsay.ui.model.narration.spread.SpreadNarrator;
 import hearsay.ui.model.presentation.Concealed;
@@ -164,9 +166,6 @@ final class StatusRules {
     if (!counts.text().isEmpty()) {
       totals.add(counts);
     }
-    if (chosen.getKey() != ClaimKind.LINK_CHANGE) {
-      links.map(LinkClaim::brief).ifPresent(totals::add);
-    }
     return status(headline, line, chosen.getKey(), totals);
   }
 
@@ -180,7 +179,20 @@ final class StatusRules {
         data.verdict() instanceof Verdict.Partitioned cut ? cut.heal() : List.of(),
         down.filter(_ -> !audience.hides(Concealed.REMEDY)).map(ClusterClaim.Down::last),
         now.names(),
-        event);
+        event,
+        headline.kind().showsProgress() ? upToDate(headline) : 0);
+  }
+
+  /// Agrees with the headline's count, if it has one. In a tie, no node has all updates.
+  private double upToDate(Claim headline) {
+    if (headline instanceof RoundClaim.Progress it) {
+      return (double) it.upToDate() / Math.max(1, it.running());
+    } else if (data.verdict() instanceof Verdict.Spreading(int upToDate, int nodes)) {
+      boolean isTie = upToDate == nodes && !now.rule().type().hasHistory();
+      return isTie ? 0 : (double) upToDate / nodes;
+    }
+    int running = now.running().size();
+    return (double) (running - Lag.of(now).behind().size()) / Math.max(1, running);
   }
 
   /// Whether the headline reports a fault or an error, which clocks must not displace. A message
@@ -205,8 +217,7 @@ final class StatusRules {
     var news = fault.or(() -> result);
     var headline = isTrouble ? trouble : news.isPresent() ? latest.unchanged() : latest.headline();
     var line = news.orElse(isTrouble ? latest.headline() : latest.working());
-    var totals = links.filter(it -> !it.equals(line)).<Claim>map(LinkClaim::brief);
-    return status(headline, line, ClaimKind.STEP_EFFECT, totals.stream().toList());
+    return status(headline, line, ClaimKind.STEP_EFFECT, List.of());
   }
 
   private Optional<Claim> faultAfter(long position) {
@@ -216,8 +227,15 @@ final class StatusRules {
           .filter(it -> it instanceof ManualClaim.Dropped || it instanceof ManualClaim.Copied);
     }
     return recent.networkChangedAt() > position
-        ? down.map(Claim.class::cast).or(() -> restarted.map(ClockText::restarted)).or(() -> links)
+        ? down.map(Claim.class::cast)
+            .or(() -> restarted.map(ClockText::restarted))
+            .or(() -> links)
+            .or(this::linkStep)
         : Optional.empty();
+  }
+
+  private Optional<Claim> linkStep() {
+    return recent.step().flatMap(it -> StepAccount.ofLinks(it.step()));
   }
 
   /// A step takes the line from the verdict's details, which name a counter's lost updates.
@@ -324,17 +342,12 @@ final class StatusRules {
         && data.claim(ClaimKind.SPREAD).filter(ClusterClaim.Narrated.class::isInstance).isPresent();
   }
 
-  /// A change of links takes the line unless something more important needs explaining. It then
-  /// stands among the totals.
+  /// A change of links takes the line unless something more important needs explaining.
   private Optional<Claim> linkChange(Claim headline) {
     return links
         .filter(it -> !needsExplanation(headline) && !yieldsToMerge(it))
         .filter(_ -> claim(ClaimKind.SPREAD, headline).isEmpty())
-        .map(it ->
-            claim(ClaimKind.RECONNECTED, headline)
-                .filter(_ -> isHeal(it))
-                .map(it::followedBy)
-                .orElse(it));
+        .map(it -> claim(ClaimKind.RECONNECTED, headline).filter(_ -> isHeal(it)).orElse(it));
   }
 
   private static boolean needsExplanation(Claim headline) {

@@ -57,10 +57,18 @@ record StepAccount(Supplier<String> wording, List<String> nodes) implements Clai
       case Step.Erase it -> new ClusterClaim.Down(List.of(it.node()), Cause.ERASURE);
       case Step.Restart it -> ClockText.restarted(it.node());
       case Step.Split _ -> new ClockText.Partitioned();
-      case Step.Cut it -> ofLinks("account.cut", it.links());
-      case Step.Heal it -> ofLinks("account.healed", it.links());
       case Step.Round _ when situation.now().rounds().isOn() -> progress(situation);
-      case Step _ -> new StepAccount(() -> StepText.of(step), List.of());
+      case Step _ ->
+          ofLinks(step).orElseGet(() -> new StepAccount(() -> StepText.of(step), List.of()));
+    };
+  }
+
+  /// Says which links a step has cut or healed.
+  static Optional<Claim> ofLinks(Step step) {
+    return switch (step) {
+      case Step.Cut it -> Optional.of(ofLinks("account.cut", it.links()));
+      case Step.Heal it -> Optional.of(ofLinks("account.healed", it.links()));
+      case Step _ -> Optional.empty();
     };
   }
 

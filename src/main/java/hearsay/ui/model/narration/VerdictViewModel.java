@@ -24,6 +24,7 @@ public final class VerdictViewModel {
 
   private final ReadOnlyObjectWrapper<VerdictText> verdict =
       new ReadOnlyObjectWrapper<>(Status.NONE.text());
+  private final ReadOnlyObjectWrapper<Double> upToDate = new ReadOnlyObjectWrapper<>(0.0);
   private final ReadOnlyObjectWrapper<String> totals = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<String> announcement = new ReadOnlyObjectWrapper<>("");
   private final ReadOnlyObjectWrapper<String> restart = new ReadOnlyObjectWrapper<>("");
@@ -50,6 +51,11 @@ public final class VerdictViewModel {
   /// The headline, with the line under it as the detail.
   public ReadOnlyObjectProperty<VerdictText> verdictProperty() {
     return verdict.getReadOnlyProperty();
+  }
+
+  /// See [Status#upToDate].
+  public ReadOnlyObjectProperty<Double> upToDateProperty() {
+    return upToDate.getReadOnlyProperty();
   }
 
   public ProcessNames names() {
@@ -123,6 +129,7 @@ public final class VerdictViewModel {
     if (status != shown) {
       shown = status;
       setIfChanged(verdict, status.text());
+      setIfChanged(upToDate, status.upToDate());
       setIfChanged(lineTopic, status.lineTopic());
       setIfChanged(totals, status.totalsText());
       setIfChanged(restart, showing.isLive() ? status.restart().orElse("") : "");

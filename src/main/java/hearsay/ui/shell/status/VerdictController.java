@@ -156,6 +156,10 @@ public final class VerdictController {
     pill.visibleProperty().bind(covered.not().or(viewModel.verdict().lineBorrowedProperty()));
     Stream.of(shape, headline).forEach(it -> it.visibleProperty().bind(covered.not()));
     pill.setAccessibleRole(AccessibleRole.TEXT);
+    var pie = viewModel.verdict().upToDateProperty().map(Pie::style);
+    shape
+        .styleProperty()
+        .bind(verdict.flatMap(it -> it.kind().showsProgress() ? pie : null).orElse(""));
     verdict.subscribe(now -> {
       selectPseudoClass(pill, VerdictText.Tone.values(), now.tone());
       selectPseudoClass(shape, VerdictText.Shape.values(), now.shape());

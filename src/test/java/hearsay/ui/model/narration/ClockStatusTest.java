@@ -90,6 +90,8 @@ class ClockStatusTest {
     assertThat(vectors("n1>m1; drop m1 to n2").line())
         .containsInstanceOf(ManualClaim.Dropped.class);
     assertThat(vectors("n1>n2; cut n1-n2").line()).containsInstanceOf(LinkClaim.class);
+    assertThat(vectors("split n1 | n2 n3; n2>n3; heal all").line())
+        .containsInstanceOf(StepAccount.class);
     assertThat(vectors("n1>n2; crash n3").line()).containsInstanceOf(ClusterClaim.Down.class);
     assertThat(vectors("n1>m1; crash n3; m1>n2").text().text()).endsWith("(1, 1, 0)");
     assertThat(vectors("n1>n2; crash n2; restart n2").text().detail())

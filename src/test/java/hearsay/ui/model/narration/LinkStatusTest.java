@@ -56,6 +56,15 @@ class LinkStatusTest {
   }
 
   @Test
+  void saysNothingOfTheConnectionsOfSeveralLinks() {
+    open(4000);
+    story.cut("n1", "n2").cut("n1", "n3");
+    BOTH.forEach(this::close);
+
+    assertSilent(status());
+  }
+
+  @Test
   void saysNothingWithoutObservedSockets() {
     story.cut("n1", "n2");
     assertSilent(status());
@@ -82,12 +91,11 @@ class LinkStatusTest {
     cut();
     story.click("n1", 1).click("n2", 1).heal("n1", "n2").heal("n2", "n1");
     open(4000);
-    assertThat(status().text().detail())
-        .contains(LAB.text("tcp.opened.brief", 2), LAB.text("status.reconnected"));
+    assertThat(status().text().detail()).isEqualTo(LAB.text("status.reconnected"));
 
     story.tell("n1", "n2").tell("n2", "n1");
     assertThat(status().line()).containsInstanceOf(CounterClaim.Maxima.class);
-    assertThat(status().totalsText()).isEqualTo(LAB.text("tcp.opened.brief", 2));
+    assertSilent(status());
   }
 
   @Test
@@ -97,7 +105,7 @@ class LinkStatusTest {
     cut();
 
     assertThat(status().line()).containsInstanceOf(ClusterClaim.QuorumSize.class);
-    assertThat(status().totalsText()).isEqualTo(LAB.text("tcp.closed.brief", 2));
+    assertSilent(status());
   }
 
   @Test
@@ -121,7 +129,7 @@ class LinkStatusTest {
       lab.model().links().healAll();
       awaitLine(lab, LAB.text("tcp.opened", 2, "n1", "n2"));
       lab.model().links().isolate("n3");
-      awaitLine(lab, LAB.text("tcp.each", LAB.text("tcp.closed.brief", 4)));
+      awaitLine(lab, LAB.text("verdict.partitioned.agreed"));
       assertThat(lab.caption().isShown()).isFalse();
 
       lab.model().steps().back();

@@ -140,6 +140,25 @@ class StatusRulesTest {
     assertThat(status.tone()).isEqualTo(Tone.WRONG);
   }
 
+  @Test
+  void thePieIsTheShareOfNodesThatAreUpToDateUnlessAQuestionIsOpen() {
+    story.click("n1", 1);
+    assertThat(frame().upToDate()).isEqualTo(1 / 3.0);
+
+    story.tell("n1", "n2");
+    assertThat(frame().upToDate()).isEqualTo(2 / 3.0);
+    assertThat(frame(ASKED, 0).upToDate()).isZero();
+    assertThat(frame(ASKED, 0).headline().kind().showsProgress()).isFalse();
+  }
+
+  @Test
+  void inATieThatHasYetToMeetNoNodeIsUpToDate() {
+    story = Story.of(Rule.VERSIONED, "n1", "n2").click("n1", 1).click("n2", 1);
+
+    assertThat(frame().text().text()).isEqualTo(new Verdict.Spreading(2, 2).text());
+    assertThat(frame().upToDate()).isZero();
+  }
+
   private Status frame() {
     return frame(Audience.VIEWER, 0);
   }

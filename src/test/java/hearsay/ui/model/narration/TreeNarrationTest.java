@@ -76,7 +76,8 @@ class TreeNarrationTest {
     assertThat(SpreadNarrator.of(updates, journal.latest()).text())
         .isEqualTo(
             Wording.LAB.text("story.reached", "n1", "n2", 0, 1)
-                + Wording.LAB.text("story.repaired", "n2"));
+                + Wording.LAB.text(
+                    rule == Rule.VERSIONED ? "story.repaired.pull" : "story.repaired", "n2"));
   }
 
   @Test

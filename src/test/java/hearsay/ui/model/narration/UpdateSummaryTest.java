@@ -176,8 +176,9 @@ public class UpdateSummaryTest {
   void whoHasJustStartedIsNotCutOff(Rule rule) {
     var story = Story.of(rule, "n1", "n2").click("n1", 1).start("n3").tell("n1", "n2");
 
+    var waiting = rule == Rule.VERSIONED ? "story.waiting.pull" : "story.waiting";
     assertThat(told(story))
-        .isEqualTo(LAB.text("story.told", "n1", "n2", 0) + LAB.text("story.waiting", "n3", 1));
+        .isEqualTo(LAB.text("story.told", "n1", "n2", 0) + LAB.text(waiting, "n3", 1));
   }
 
   @Test

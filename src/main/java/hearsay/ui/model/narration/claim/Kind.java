@@ -36,6 +36,11 @@ public enum Kind {
     this.tone = tone;
   }
 
+  /// Whether the icon is a pie of the nodes that are up to date.
+  public boolean showsProgress() {
+    return shape == Shape.PIE;
+  }
+
   /// Whether something has gone wrong that neither waiting nor healing puts right.
   public boolean isWrong() {
     return this == WRONG_RESULT || this == DIVERGED || this == ANOMALY;

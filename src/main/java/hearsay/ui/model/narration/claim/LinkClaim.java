@@ -6,71 +6,51 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.recent.LinkChanges;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import java.util.List;
-import java.util.Optional;
 
-/// What the latest cut, heal or new topology did to the connections.
+/// What the latest cut or heal of one link did to its connections, or which links of a new topology
+/// are cut.
 ///
-/// @param pair one of the links, with display names, if they all join the same two nodes
+/// @param named the link that the text may name, with display names
 /// @param isPartitioned whether the cluster has several sides
-/// @param isBrief whether to give only a count, which leaves room for another claim
-/// @param sequel what follows from the change
-public record LinkClaim(
-    LinkChanges.Change change,
-    Optional<Link> pair,
-    boolean isPartitioned,
-    boolean isBrief,
-    Optional<Claim> sequel)
+public record LinkClaim(LinkChanges.Change change, Link named, boolean isPartitioned)
     implements Claim {
   private static final Texts TEXTS = Texts.of(LinkClaim.class);
 
   public static LinkClaim of(LinkChanges.Change change, ClusterSnapshot now) {
     var first = change.links().getFirst();
-    var isPair = change.links().stream().allMatch(it -> it.undirected().equals(first.undirected()));
     var isReversed =
         change.links().size() > 1 && NodeNames.ORDER.compare(first.from(), first.to()) > 0;
-    var pair = Optional.of(isReversed ? first.reversed() : first).filter(_ -> isPair);
-    return new LinkClaim(
-        change, pair.map(now::withDisplayNames), now.groups().size() > 1, false, Optional.empty());
-  }
-
-  public LinkClaim brief() {
-    return new LinkClaim(change, pair, isPartitioned, true, Optional.empty());
-  }
-
-  public LinkClaim followedBy(Claim next) {
-    return new LinkClaim(change, pair, isPartitioned, true, Optional.of(next));
+    var named = now.withDisplayNames(isReversed ? first.reversed() : first);
+    return new LinkClaim(change, named, now.groups().size() > 1);
   }
 
   @Override
   public String text() {
-    var text =
-        switch (change.effect()) {
-          case CLOSED -> connections("tcp.closed", "tcp.closed.brief");
-          case OPENED -> connections("tcp.opened", "tcp.opened.brief");
-          case ADDED_CUT ->
-              TEXTS.get(
-                  isBrief
-                      ? "links.added.brief"
-                      : isPartitioned ? "links.added.partition" : "links.added",
-                  change.links().stream().map(Link::undirected).distinct().count(),
-                  pair.map(NodeNames::undirected).orElse(""));
-        };
-    return text + sequel.map(it -> ". " + it.text()).orElse("");
+    return switch (change.effect()) {
+      case CLOSED -> connections("tcp.closed");
+      case OPENED -> connections("tcp.opened");
+      case ADDED_CUT ->
+          TEXTS.get(
+              isPartitioned ? "links.added.partition" : "links.added",
+              undirectedCount(),
+              NodeNames.undirected(named));
+    };
   }
 
-  private String connections(String pairKey, String countKey) {
-    int count = change.links().size();
-    var brief = TEXTS.get(countKey, count);
-    return isBrief
-        ? brief
-        : pair.map(it ->
-                TEXTS.get(
-                    pairKey, count, NodeNames.printable(it.from()), NodeNames.printable(it.to())))
-            .orElseGet(() -> TEXTS.get("tcp.each", brief));
+  private String connections(String key) {
+    return TEXTS.get(
+        key,
+        change.links().size(),
+        NodeNames.printable(named.from()),
+        NodeNames.printable(named.to()));
+  }
+
+  private long undirectedCount() {
+    return change.links().stream().map(Link::undirected).distinct().count();
   }
 
   @Override
   public List<String> nodes() {
-    return isBrief || pair.isEmpty() ? List.of() : Mentions.ends(change.links());
+    return undirectedCount() == 1 ? Mentions.ends(change.links()) : List.of();
   }
 }

@@ -7,6 +7,7 @@ import static hearsay.ui.model.narration.spread.SpreadNarrator.present;
 import static hearsay.ui.model.narration.spread.SpreadNarrator.updateName;
 
 import hearsay.base.text.Texts;
+import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -141,9 +142,14 @@ final class SpreadText {
     return isDone
         ? done()
         : (isOnlyFromOrigin() ? beginning() : inProgress())
-            .followedBy(about("story.repairing", beingRepaired))
-            .followedBy(about("story.waiting", waiting))
+            .followedBy(about(pulls() ? "story.repairing.pull" : "story.repairing", beingRepaired))
+            .followedBy(about(pulls() ? "story.waiting.pull" : "story.waiting", waiting))
             .followedBy(cutOff());
+  }
+
+  /// Whether anti-entropy is a PULL, which is what the ring on a card calls it.
+  private boolean pulls() {
+    return now.rule() == Rule.VERSIONED;
   }
 
   /// Whether a versioned counter has overwritten the update on some nodes but not yet on all.
@@ -210,7 +216,8 @@ final class SpreadText {
           .followedBy(
               spread.repaired().isEmpty()
                   ? first(direct)
-                  : sentence("story.repaired", names(spread.repaired())))
+                  : sentence(
+                      pulls() ? "story.repaired.pull" : "story.repaired", names(spread.repaired())))
           .followedBy(cutOff());
     }
     var later = new HashSet<>(received);
