@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// The replicas of one snapshot, which give the entries of states and messages their labels,
 /// colours and order. Instances are immutable; create one per snapshot and reuse it.
 public final class Replicas {
-  public static final int COLOURS = AuthorColours.COUNT;
   public static final int MAX_ROW_ENTRIES = 8;
 
   /// Entries are not drawn in a cluster with more nodes or entries than these limits.

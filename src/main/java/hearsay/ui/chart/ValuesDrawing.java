@@ -1,5 +1,6 @@
 package hearsay.ui.chart;
 
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.journal.description.Replicas;
@@ -23,7 +24,7 @@ final class ValuesDrawing implements TimeChartRenderer {
   private static final Texts CART = Texts.of(ValuesDrawing.class, "cart");
 
   /// The maximum number of nodes drawn in distinct colours; larger clusters get grey lines.
-  private static final int MAX_COLOURED = Replicas.COLOURS;
+  private static final int MAX_COLOURED = AuthorColours.COUNT;
 
   private static final double HOVER_DISTANCE_EM = 1.2;
 
@@ -203,7 +204,7 @@ final class ValuesDrawing implements TimeChartRenderer {
     }
 
     private int nodeColor(String node) {
-      return colors.node(Replicas.colour(node));
+      return colors.node(AuthorColours.usual(node));
     }
 
     private double shift(int index, double shift) {

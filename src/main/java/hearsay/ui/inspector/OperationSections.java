@@ -99,7 +99,7 @@ record OperationSections(Broadcasts all, Replicas replicas) {
   private Row row(StampedOperation operation, String note) {
     var label = label(operation);
     return Row.cells(
-        Cell.ofNode(label.title(), operation.author().name()),
+        Cell.ofNode(label.title(), label.colour()),
         Cell.of(label.vector() + " · " + note));
   }
 

@@ -94,7 +94,7 @@ final class VectorSection {
     }
     rows.add(
         Row.cells(
-            Cell.ofNode(NodeNames.printable(name), name),
+            Cell.ofNode(NodeNames.printable(name), snapshot.colour(name)),
             Cell.of(""),
             Cell.of(""),
             Cell.quiet(TEXTS.get("vector.incarnations", entries.size()))));
@@ -117,7 +117,7 @@ final class VectorSection {
   static Row row(String label, ActorId actor, Tally tally, String note, Row.Highlight highlight) {
     var cells =
         List.of(
-            Cell.ofNode(label, actor.name()),
+            Cell.ofNode(label, replicas.colour(actor)),
             Cell.of(InspectorFormat.plus(tally.increments())),
             Cell.quiet(InspectorFormat.minus(tally.decrements())),
             Cell.quiet(note));

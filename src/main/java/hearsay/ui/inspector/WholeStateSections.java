@@ -130,7 +130,7 @@ record WholeStateSections(
     var name = replicas.label(update.replica()) + "·" + update.number();
     var cells =
         List.of(
-            Cell.ofNode(name, update.replica().name()),
+            Cell.ofNode(name, replicas.colour(update.replica())),
             Cell.of(CartNames.operation(update.operation())),
             Cell.quiet(CartNames.time(update.timeMillis())),
             Cell.quiet(isSeen ? "" : CART.get("history.unseen")));

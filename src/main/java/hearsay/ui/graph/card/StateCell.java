@@ -1,5 +1,6 @@
 package hearsay.ui.graph.card;
 
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Mark;
 import hearsay.journal.description.Replicas;
@@ -38,7 +39,7 @@ final class StateCell extends Region {
 
   /// Sets the style class that gives `node` a node colour. A negative index removes the class.
   static void colour(Node node, int colour) {
-    for (var i = 0; i < Replicas.COLOURS; i++) {
+    for (var i = 0; i < AuthorColours.COUNT; i++) {
       Styles.toggle(node, "origin-" + i, i == colour);
     }
   }

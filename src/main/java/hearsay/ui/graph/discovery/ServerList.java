@@ -1,7 +1,6 @@
 package hearsay.ui.graph.discovery;
 
 import hearsay.journal.Journal;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.JournalEvent.DiscoveryRequest;
 import hearsay.journal.event.NodeNames;
@@ -112,7 +111,7 @@ public final class ServerList {
     var address = node.address();
     return new Entry(
         now.names().name(AddressText.withoutLoopback(name)),
-        Replicas.colour(name),
+        now.colour(name),
         address == null ? "" : ":" + address.port(),
         ageSeconds,
         (int) (lifetimeMillis / 1000));

@@ -123,7 +123,7 @@ public final class NodePainter {
     double x =
         canvas.width(label, FONT) > end - margin - chips && (isCompact || panel.morePeers() == 0)
             ? margin - GAP
-            : canvas.text(label, margin, y, end, false, palette.muted());
+            : canvas.text(label, margin, y, end, false, palette.accent());
     int left = panel.peers().size() + panel.morePeers();
     for (var peer : panel.peers()) {
       var name = names.in(peer.name());
@@ -146,7 +146,7 @@ public final class NodePainter {
       left--;
     }
     return new Point(
-        left == 0 ? x : canvas.text("+" + left, x + GAP, y, end + margin, false, palette.muted()),
+        left == 0 ? x : canvas.text("+" + left, x + GAP, y, end + margin, false, palette.accent()),
         y);
   }
 
@@ -163,7 +163,7 @@ public final class NodePainter {
     if (timer.text().isEmpty() || x + 2 * radius > right) {
       return;
     }
-    int colour = timer.isRunning() ? palette.ink() : palette.muted();
+    int colour = timer.isRunning() ? palette.ink() : palette.accent();
     canvas.sector(x + radius, timerY, radius, 1, palette.line());
     canvas.sector(x + radius, timerY, radius, timer.left(), colour);
     canvas.sector(x + radius, timerY, 0.55 * radius, 1, palette.surface());

@@ -126,7 +126,7 @@ public final class NodePanels {
   private static NodePanel.Peer peer(ClusterSnapshot now, String peer, boolean isSuspected) {
     var name = now.displayName(peer);
     return new NodePanel.Peer(
-        NodeNames.printable(now.names().name(name)), Replicas.colour(name), isSuspected);
+        NodeNames.printable(now.names().name(name)), now.colour(name), isSuspected);
   }
 
   private static NodeDisk replaying(

@@ -1,6 +1,5 @@
 package hearsay.ui.inspector.content;
 
-import hearsay.journal.description.Replicas;
 
 /// A cell of a table in the inspector.
 ///
@@ -10,9 +9,9 @@ public record Cell(String text, String style) {
     this(text, tone.style());
   }
 
-  /// Creates a cell in the colour that the graph uses for the named node.
-  public static Cell ofNode(String text, String node) {
-    return new Cell(text, "origin-" + Replicas.colour(node));
+  /// Creates a cell in a node's colour, if it has one.
+  public static Cell ofNode(String text, int colour) {
+    return colour < 0 ? of(text) : new Cell(text, "origin-" + colour);
   }
 
   public static Cell of(String text) {

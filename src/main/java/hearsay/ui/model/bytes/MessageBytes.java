@@ -1,5 +1,6 @@
 package hearsay.ui.model.bytes;
 
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -7,7 +8,6 @@ import hearsay.engine.protocol.FrameFieldMap;
 import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -73,7 +73,7 @@ public record MessageBytes(List<ByteField> fields) {
       var number = NUMBER.matcher(field.name());
       var key = number.replaceAll("n").replace(' ', '_');
       var role = role(key, message);
-      node = role == Role.NODE ? Replicas.colour(field.value()) : node;
+      node = role == Role.NODE ? AuthorColours.usual(field.value()) : node;
       var bundleKey = (isRenamed(key, message) ? "history." : "part.") + key;
       fields.add(
           new ByteField(

@@ -1,5 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.Interval;
@@ -90,7 +91,7 @@ public final class StrokeStyles {
   }
 
   public int nodeColor(String node) {
-    return colors.node(Replicas.colour(node));
+    return colors.node(AuthorColours.usual(node));
   }
 
   public double thickness(ArrowShape arrow) {
