@@ -4,7 +4,6 @@ import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.sides.Group;
-import hearsay.journal.sides.Seat;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.ArrayList;
@@ -47,12 +46,10 @@ record Merge(
     if (now.rule().isOperationBased() || bug.affectsReplication() || entries > MAX_ENTRIES) {
       return Optional.empty();
     }
-    var order = before.seats().stream().map(Seat::index).toList();
     for (var joined : now.groups()) {
       var groups =
           before.groups().stream()
               .filter(it -> joined.members().containsAll(it.members()))
-              .sorted(Comparator.comparingInt(it -> order.indexOf(it.index())))
               .toList();
       if (groups.size() > 1) {
         return groups.size() > MAX_SIDES ? Optional.empty() : of(groups, before, now);

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
-/// The current partition sides, with letters and an order that stay as the partition changes.
+/// The current partition sides, lettered from left to right. Their order stays as the partition
+/// changes, and so do their letters until a side divides.
 ///
 /// Links change one journal entry at a time. A node that joins, for example, first connects all
 /// sides, and then its links are cut. So sides that join are remembered, and get their seats back
@@ -78,7 +79,8 @@ record Groups(
         throw new IllegalArgumentException("invalid seat: " + seat.index());
       }
     }
-    return new Seating(seats);
+    // Earlier releases let the letters stand in any order.
+    return new Seating(seats.stream().sorted(Comparator.comparingInt(Seat::index)).toList());
   }
 
   /// Returns what a recording needs beside the groups; null if all nodes have always been one side.
@@ -109,7 +111,7 @@ record Groups(
   /// Returns the start for [#next] after the cuts of a `split`, whose groups hold every node.
   ///
   /// The sides get the order and the letters of the groups. But sides that stood before keep
-  /// theirs, unless the split lists every side and in another order.
+  /// their order, unless the split lists every side and in another order.
   Groups afterSplit(List<Set<String>> split, UsualPlaces usual) {
     var listed = position(split);
     var sorted = seating.seats().stream().sorted(Comparator.comparingInt(listed)).toList();
@@ -117,8 +119,9 @@ record Groups(
         sorted.stream().filter(this::isShown).map(position(stood.nodes())::applyAsInt).toList();
     if (!stood.seats().isEmpty()) {
       if (before.equals(before.stream().sorted().toList())) {
-        var order = new Seating(sorted);
-        return order.equals(seating) ? this : new Groups(list, indexOf, order, List.of(), stood);
+        return sorted.equals(seating.seats())
+            ? this
+            : new Groups(list, indexOf, Seating.lettered(sorted), List.of(), stood);
       }
       if (seats().stream().mapToInt(listed).distinct().count() < list.size()) {
         return this;

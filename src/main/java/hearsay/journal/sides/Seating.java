@@ -1,7 +1,6 @@
 package hearsay.journal.sides;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -13,7 +12,8 @@ import java.util.stream.IntStream;
 
 /// The letters and the order of a partition's sides, and how new sides inherit them.
 ///
-/// @param seats from left to right; a side keeps its seat even while all its nodes are down
+/// @param seats from left to right, with ascending indices; a side keeps its seat even while all its
+///   nodes are down
 record Seating(List<Seat> seats) {
   static final Seating NONE = new Seating(List.of());
 
@@ -42,6 +42,15 @@ record Seating(List<Seat> seats) {
                 .filter(i -> !groups.get(i).isEmpty())
                 .mapToObj(i -> new Seat(i, groups.get(i), true, ""))
                 .toList()));
+  }
+
+  /// Letters seats from A on, in the order in which they are listed.
+  static Seating lettered(List<Seat> seats) {
+    var lettered = new ArrayList<Seat>();
+    for (var seat : seats) {
+      lettered.add(new Seat(lettered.size(), seat.nodes(), seat.opensRight(), seat.first()));
+    }
+    return new Seating(lettered);
   }
 
   /// Returns the position of each node's set in a list.
@@ -77,11 +86,11 @@ record Seating(List<Seat> seats) {
   }
 
   /// Seats the given sides. Sides that have joined take the seat of the largest. If a side has
-  /// divided, its largest fragment keeps the letter, and the fragments share its place in the order
-  /// in which they usually stand.
+  /// divided, its fragments share its place in the order in which they usually stand. Letters change
+  /// only if there is a new side, and then all are given anew.
   ///
-  /// @param shown the index of each node's side until now; if empty, fragments stand in the order
-  ///   of their letters
+  /// @param shown the index of each node's side until now; if empty, the largest fragment stands
+  ///   first
   Seating next(List<Set<String>> sides, Map<String, Integer> shown, UsualPlaces usual) {
     var claims = claims(sides, shown);
     var heirs = new HashMap<Integer, Integer>();
@@ -98,22 +107,18 @@ record Seating(List<Seat> seats) {
     // One row for each seat, and a last one for sides of new nodes only.
     var rows = new ArrayList<List<Seat>>();
     var running = positions(sides).keySet();
-    var taken = new BitSet();
     for (var seat : seats) {
       var nodes = new HashSet<>(seat.nodes());
       nodes.removeIf(running::contains);
       var heir = heirs.get(rows.size());
       nodes.addAll(heir == null ? Set.of() : sides.get(heir));
       rows.add(new ArrayList<>(nodes.isEmpty() ? List.of() : List.of(seat.with(nodes))));
-      taken.set(seat.index(), !nodes.isEmpty());
     }
     rows.add(new ArrayList<>());
     for (int side : largestFirst(sides).stream().filter(it -> !seated.contains(it)).toList()) {
       int row = parents.getOrDefault(side, seats.size());
       var parent = row < seats.size() ? seats.get(row) : new Seat(0, Set.of(), false, "");
-      int index = taken.nextClearBit(0);
-      taken.set(index);
-      rows.get(row).add(new Seat(index, sides.get(side), parent.opensRight(), parent.first()));
+      rows.get(row).add(parent.with(sides.get(side)));
     }
     var wasWhole = Set.copyOf(shown.values()).size() == 1;
     var next = new ArrayList<Seat>();
@@ -123,7 +128,8 @@ record Seating(List<Seat> seats) {
       }
       next.addAll(wasWhole && row.size() > 1 ? usual.facing(row) : row);
     }
-    return new Seating(withJoinedTurned(next, shown, usual));
+    var turned = withJoinedTurned(next, shown, usual);
+    return seated.size() < sides.size() ? lettered(turned) : new Seating(turned);
   }
 
   /// Sides that have joined stand as a new side would, because one part's place suits no other.

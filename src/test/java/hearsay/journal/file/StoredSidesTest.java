@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
+import hearsay.journal.event.NodeNames;
+import hearsay.journal.sides.Group;
 import hearsay.journal.sides.Seat;
 import hearsay.journal.text.SideNames;
 import hearsay.story.Stories;
@@ -51,7 +53,7 @@ class StoredSidesTest {
     assertThatThrownBy(() -> SessionFixtures.read(lines)).hasMessageContaining("a side has a name");
   }
 
-  /// A recording that has lost its first events, in which the sides stand as C, A and B.
+  /// A recording that has lost its first events, with three sides.
   private static Journal compacted() throws Exception {
     var whole = Stories.record(Rule.PN, "nodes 5; split n1 n4 n5 | n2 n3; isolate n5").journal();
     return Journal.recorded(whole.latest(), List.of());
@@ -60,14 +62,20 @@ class StoredSidesTest {
   @Test
   void theBaseKeepsTheOrderOfTheSides() throws Exception {
     var journal = compacted();
-    var sample = Path.of("src/test/resources/hearsay/released/format-15/seats.hearsay");
 
     var read = SessionFixtures.read(SessionFixtures.lines(SessionFixtures.of(journal))).journal();
 
     assertThat(read.base().seats()).isEqualTo(journal.base().seats());
-    assertThat(read.base().seats()).map(Seat::index).containsExactly(2, 0, 1);
+    assertThat(read.base().seats()).map(Seat::index).containsExactly(0, 1, 2);
+  }
+
+  @Test
+  void sidesThatWereStoredAsCThenAThenBKeepTheirLettersAndStandInTheirOrder() throws Exception {
+    var sample = Path.of("src/test/resources/hearsay/released/format-15/seats.hearsay");
+
     assertThat(RecordingFile.read(sample, _ -> {}).journal().base().seats())
-        .isEqualTo(journal.base().seats());
+        .map(it -> Group.letter(it.index()) + " " + NodeNames.sorted(it.nodes()))
+        .containsExactly("A [n1, n4]", "B [n2, n3]", "C [n5]");
   }
 
   @Test
@@ -84,7 +92,7 @@ class StoredSidesTest {
   void aSeatWithAWrongLetterIsRefused(String index) throws Exception {
     var lines =
         SessionFixtures.lines(SessionFixtures.of(compacted())).stream()
-            .map(line -> line.replace("\"now\":[{\"index\":2", "\"now\":[{\"index\":" + index))
+            .map(line -> line.replace("\"now\":[{\"index\":0", "\"now\":[{\"index\":" + index))
             .toList();
 
     assertThatThrownBy(() -> SessionFixtures.read(lines)).isInstanceOf(RecordingException.class);

@@ -48,7 +48,7 @@ class MergeTableTest {
     assertThat(sides)
         .map(Row::name)
         .isEqualTo(
-            before.groups().reversed().stream().map(it -> SideNames.title(before, it)).toList());
+            before.groups().stream().map(it -> SideNames.title(before, it)).toList());
     assertThat(sides).map(Row::side).isEqualTo(before.seats().stream().map(Seat::index).toList());
   }
 

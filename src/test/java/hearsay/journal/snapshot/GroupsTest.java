@@ -25,7 +25,7 @@ class GroupsTest {
     return Story.of(Rule.PN, nodes);
   }
 
-  /// "A: n1 n2 · B: n3 hears A"
+  /// "A: n3 hears B · B: n1 n2"
   private static String groups(Story story) {
     return story.snapshot().groups().stream()
         .map(GroupsTest::text)
@@ -48,7 +48,7 @@ class GroupsTest {
   }
 
   @Test
-  void theLargerPartKeepsTheLetter() {
+  void thePartOnTheLeftIsSideA() {
     var story =
         mesh("n1", "n2", "n3", "n4", "n5").partition(Set.of("n1", "n2"), Set.of("n3", "n4", "n5"));
 
@@ -56,17 +56,17 @@ class GroupsTest {
   }
 
   @Test
-  void lettersStayWhileMembersStay() {
+  void lettersMoveOnForANewSideAndStayWhenSidesJoin() {
     var story =
         mesh("n1", "n2", "n3", "n4")
             .partition(Set.of("n1", "n2"), Set.of("n3", "n4"))
             .cut("n1", "n2");
 
-    assertThat(groups(story)).isEqualTo("A: n1 · B: n3 n4 · C: n2");
+    assertThat(groups(story)).isEqualTo("A: n1 · B: n2 · C: n3 n4");
 
     story.heal("n2", "n3").heal("n3", "n2");
 
-    assertThat(groups(story)).isEqualTo("A: n1 · B: n2 n3 n4");
+    assertThat(groups(story)).isEqualTo("A: n1 · C: n2 n3 n4");
   }
 
   @Test
@@ -80,14 +80,14 @@ class GroupsTest {
   void newsPassesThroughOtherGroups() {
     var story = mesh("n1", "n2", "n3").sever("n2", "n1").sever("n3", "n2").cut("n1", "n3");
 
-    assertThat(groups(story)).isEqualTo("A: n1 · B: n2 hears A · C: n3 hears A B");
+    assertThat(groups(story)).isEqualTo("A: n3 hears B C · B: n1 · C: n2 hears B");
   }
 
   @Test
   void aCrashedNodeBelongsToNoGroupAndConnectsNothing() {
     var story = mesh("n1", "n2", "n3").cut("n1", "n3").crash("n2");
 
-    assertThat(groups(story)).isEqualTo("A: n1 · B: n3");
+    assertThat(groups(story)).isEqualTo("A: n3 · B: n1");
 
     story.start("n2");
 
@@ -113,7 +113,7 @@ class GroupsTest {
             .cut("n1", "n2")
             .happens(new JournalEvent.TopologyChanged("line", line));
 
-    assertThat(groups(story)).isEqualTo("A: n2 n3 · B: n1");
+    assertThat(groups(story)).isEqualTo("A: n1 · B: n2 n3");
   }
 
   @Test

@@ -41,10 +41,10 @@ class SideNamesTest {
     story.partition(Set.of("n1"), Set.of("n2", "n3"));
 
     var now = story.snapshot();
-    assertThat(now.groups()).map(it -> SideNames.brief(now, it)).containsExactly("A", "East", "C");
+    assertThat(now.groups()).map(it -> SideNames.brief(now, it)).containsExactly("East", "B", "C");
     assertThat(now.groups())
         .map(it -> SideNames.title(now, it))
-        .containsExactly("Side A", "East", "Side C");
+        .containsExactly("East", "Side B", "Side C");
   }
 
   @Test

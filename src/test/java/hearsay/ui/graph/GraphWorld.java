@@ -15,6 +15,7 @@ import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.event.Link;
+import hearsay.journal.event.Step;
 import hearsay.journal.event.Topology;
 import hearsay.journal.file.migration.LegacyDetails;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// A cluster that exists only in its journal, told event by event.
 public final class GraphWorld {
@@ -131,6 +133,15 @@ public final class GraphWorld {
   public GraphWorld split(int first) {
     var rest = names.subList(first, names.size());
     return sever(names.subList(0, first), rest).sever(rest, names.subList(0, first));
+  }
+
+  /// Takes the step that splits all nodes into two sides, in this order.
+  public GraphWorld split(List<String> first, List<String> second) {
+    var begin = end();
+    sever(first, second).sever(second, first);
+    var step = new Step.Split(List.of(Set.copyOf(first), Set.copyOf(second)));
+    journal.append(new JournalEvent.Stepped(step, begin));
+    return this;
   }
 
   public GraphWorld severBoth(String one, String other) {

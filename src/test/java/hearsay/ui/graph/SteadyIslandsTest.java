@@ -49,10 +49,11 @@ import org.testfx.framework.junit5.ApplicationExtension;
 /// Random faults, changes of membership and resizes on a real cluster reorder nothing in its graph.
 /// `-Dsequences` sets the number of seeds.
 ///
-/// An island *stays* if the next picture has an island with its index, which gives the letter and
-/// the tint, and with one of its running nodes. From one picture to the next:
+/// An island *stays* if it shares most of its running nodes with an island of the next picture,
+/// which has fewer others. From one picture to the next:
 /// - No link crosses a card that it has room to avoid, and a click on a link finds that link.
-/// - A running node changes its letter only if its island divides or joins another.
+/// - The letters ascend from left to right. An island that keeps its nodes changes its letter only
+///   if there is a new side.
 /// - The islands that stay keep their sequence.
 /// - The cards that stay on such an island keep their clockwise order.
 /// - An island that keeps its cards is neither mirrored nor turned. Only the arcs of a ring turn,
@@ -169,26 +170,34 @@ class SteadyIslandsTest {
     if (before.islands().isEmpty() || after.islands().isEmpty()) {
       return;
     }
+    assertThat(sides(after)).as(story).isSorted();
+    var hasNewSide =
+        after.islands().stream()
+            .anyMatch(now ->
+                before.islands().stream()
+                    .filter(old -> !Collections.disjoint(before.running(old), now.cards()))
+                    .noneMatch(old -> isUndivided(before.running(old), after)));
     var staying = new ArrayList<Integer>();
     for (var old : before.islands()) {
       for (var now : after.islands()) {
-        if (old.side() == now.side()
-            && !Collections.disjoint(before.running(old), after.running(now))) {
-          staying.add(old.side());
+        var shared = before.running(old).stream().filter(after.running(now)::contains).count();
+        if (2 * shared > Math.max(before.running(old).size(), after.running(now).size())) {
+          staying.add(now.side());
           checkCards(before, old, after, now, story);
         }
-      }
-    }
-    assertThat(after.islands().stream().map(Island::side).filter(staying::contains))
-        .as(story)
-        .containsExactlyElementsOf(staying);
-    for (var old : before.islands()) {
-      for (var now : after.islands()) {
-        if (!Collections.disjoint(before.running(old), after.running(now))) {
-          assertThat(staying).as(story).containsAnyOf(old.side(), now.side());
+        if (!hasNewSide && old.cards().equals(now.cards())) {
+          assertThat(now.side()).as(story).isEqualTo(old.side());
         }
       }
     }
+    assertThat(staying).as(story).isSorted();
+  }
+
+  private static boolean isUndivided(List<String> nodes, Picture picture) {
+    return picture.islands().stream()
+            .filter(it -> !Collections.disjoint(picture.running(it), nodes))
+            .count()
+        < 2;
   }
 
   private static void checkLinks(LinkFrame links, Picture picture, String story) {

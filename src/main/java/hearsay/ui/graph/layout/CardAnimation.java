@@ -5,6 +5,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Island;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -96,13 +97,19 @@ final class CardAnimation {
     for (var island : end) {
       var first =
           start.stream()
-              .filter(it -> it.side() == island.side())
+              .filter(it -> isSame(it, island))
               .findAny()
               .orElseGet(() -> island.in(withoutGaps(island, end), 0));
       var opacity = first.opacity() + fraction * (island.opacity() - first.opacity());
       islands.add(island.in(between(first.frame(), island.frame(), fraction), opacity));
     }
     return islands;
+  }
+
+  /// An island gets another letter when one before it divides.
+  private static boolean isSame(Island one, Island other) {
+    return one.cards().equals(other.cards())
+        || (one.side() == other.side() && !Collections.disjoint(one.cards(), other.cards()));
   }
 
   private static Box between(Box start, Box end, double fraction) {

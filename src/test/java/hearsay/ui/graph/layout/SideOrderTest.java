@@ -50,13 +50,13 @@ class SideOrderTest {
     "split West: n2 | East: n1 n3 n4 n5, A n2 | B n1 n3 n4 n5",
     "split n3 | n5 | n2 | n1 n4, A n3 | B n5 | C n2 | D n1 n4",
     "topology line; split n4 n5 | n1 n2 n3, A n4 n5 | B n1 n2 n3",
-    "topology star; split n2 n3 | n1 n4 n5, A n2 | C n3 | B n1 n4 n5",
+    "topology star; split n2 n3 | n1 n4 n5, A n2 | B n3 | C n1 n4 n5",
     "split n1 n2 | n3 n4 n5; split n3 n4 n5 | n1 n2, A n3 n4 n5 | B n1 n2",
     "split n1 n2 | n3 n4 n5; split n3 | n1 n2 | n4 n5, A n3 | B n1 n2 | C n4 n5",
     "isolate n5; split n2 n3 | n1 n4 | n5, A n2 n3 | B n1 n4 | C n5",
     "split n2 | n3 | n1 n4 n5; crash n2; crash n3; restart n3; restart n2, A n2 | B n3 | C n1 n4"
         + " n5",
-    "split n1 n2 | n3 n4 n5; heal all; isolate n5, B n5 | A n1 n2 n3 n4"
+    "split n1 n2 | n3 n4 n5; heal all; isolate n5, A n5 | B n1 n2 n3 n4"
   })
   void sidesHaveTheLettersAndTheOrderOfTheSplit(String steps, String expected, @TempDir Path folder)
       throws Exception {
@@ -71,20 +71,21 @@ class SideOrderTest {
 
   @ParameterizedTest
   @CsvSource({
+    "'cut n1-n4, n1-n5, n2-n4, n2-n5, n3-n4, n3-n5', A n4 n5 | B n1 n2 n3",
     "isolate n1; join, A n2 n3 n4 n5 n6 | B n1",
-    "split n1 n3 | n2 n4 n5; isolate n5, A n1 n3 | C n5 | B n2 n4",
-    "split n1 n3 | n2 n4 n5; isolate n5; join, A n1 n3 n6 | C n5 | B n2 n4",
-    "split n1 n4 n5 | n2 n3; split n1 | n4 n5 | n2 n3, C n1 | A n4 n5 | B n2 n3",
-    "isolate n1; split n1 n4 n5 | n2 n3, C n4 n5 | A n2 n3 | B n1",
+    "split n1 n3 | n2 n4 n5; isolate n5, A n1 n3 | B n5 | C n2 n4",
+    "split n1 n3 | n2 n4 n5; isolate n5; join, A n1 n3 n6 | B n5 | C n2 n4",
+    "split n1 n4 n5 | n2 n3; split n1 | n4 n5 | n2 n3, A n1 | B n4 n5 | C n2 n3",
+    "isolate n1; split n1 n4 n5 | n2 n3, A n4 n5 | B n2 n3 | C n1",
     "split n1 | n2 | n3 n4 n5; heal n1-n3, B n2 | C n1 n3 n4 n5",
     "split n1 | n2 | n3 n4 n5; heal n1-n3; cut n1-n3, A n1 | B n2 | C n3 n4 n5",
     "split n2 n3 | n1 n4 n5; heal n1-n2; cut n1-n2, A n2 n3 | B n1 n4 n5",
     "topology line; split n1 n2 | n3 n4 n5; heal n2-n3; cut n2-n3, A n1 n2 | B n3 n4 n5",
     "topology line; split n1 n2 | n3 n4 n5; leave n3, A n1 n2 | B n4 n5",
-    "topology line; cut n4-n5; cut n1-n2, C n1 | A n2 n3 n4 | B n5",
-    "isolate n1; isolate n2; crash n1; restart n1, A n3 n4 n5 | C n2 | B n1"
+    "topology line; cut n4-n5; cut n1-n2, A n1 | B n2 n3 n4 | C n5",
+    "isolate n1; isolate n2; crash n1; restart n1, A n3 n4 n5 | B n2 | C n1"
   })
-  void standingSidesKeepTheirLettersAndTheirOrder(String steps, String expected) throws Exception {
+  void standingSidesKeepTheirOrderAndTheirLettersUntilOneDivides(String steps, String expected) throws Exception {
     assertThat(islands(play(steps).journal().latest(), WIDE)).isEqualTo(expected);
   }
 
