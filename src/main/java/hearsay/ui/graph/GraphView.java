@@ -2,7 +2,6 @@ package hearsay.ui.graph;
 
 import hearsay.journal.event.Link;
 import hearsay.journal.file.Recording;
-import hearsay.journal.merge.MergeTable;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.text.EventText;
 import hearsay.journal.verdict.PendingTie;
@@ -20,6 +19,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.group.IslandPane;
 import hearsay.ui.graph.group.SidesPicture;
+import hearsay.ui.graph.layout.Arrangement;
 import hearsay.ui.graph.layout.Camera;
 import hearsay.ui.graph.layout.CardPositions;
 import hearsay.ui.graph.link.GesturePane;
@@ -27,7 +27,7 @@ import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkHits;
 import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.link.SplitHint;
-import hearsay.ui.graph.merge.MergePainter;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GraphDescription;
@@ -429,10 +429,17 @@ public final class GraphView extends Region {
     var showsMerge = model.presentation().get().showsMerge() && camera.viewport().showsAll();
     var sides = recovery.sides();
     var isHeld = pointer.isClicking() && sides.list().size() < 2 && !now.isJump();
-    var table = recovery.table().filter(it -> showsMerge && hasRoom(it, area));
+    var needsHeight = band == null && Arrangement.needsHeight(sides.origin());
+    var wanted =
+        recovery
+            .table()
+            .map(it -> MergeRoom.of(it, area, textSize().notes(), needsHeight))
+            .orElse(MergeRoom.NONE);
+    var table =
+        recovery.table().filter(_ -> showsMerge && places.canLeaveFree(wanted.top(), snapshot, textSize()));
     treeDisplay.setMergeShown(table.isPresent());
-    var top = merge.reserveSpace(table, area, textSize().notes(), isHeld);
-    plan = places.at(now, sides.origin(), textSize(), top, model.frameNanos());
+    var room = merge.reserveSpace(table, wanted, area, isHeld);
+    plan = places.at(now, sides.origin(), textSize(), room, model.frameNanos());
     plan = places.withOpened(plan, model.selection().selectedNodeProperty().get());
     notes.setOpeningHint(places.opensOnlySelected() && plan.opened().isEmpty());
     merge.follow(places.progress());
@@ -452,14 +459,7 @@ public final class GraphView extends Region {
     messages.updateFlights(snapshot);
     links.plan(snapshot, plan);
     planLinks();
-
-    var below = new Box(area.x(), area.y() + top, area.width(), area.height() - top);
-    waiting.plan(plan, below, model.presentation().hides(Concealed.STATE));
-  }
-
-  private boolean hasRoom(MergeTable table, Box area) {
-    var height = MergePainter.height(table, area, textSize().notes());
-    return places.canLeaveFree(height, now.snapshot(), textSize());
+    waiting.plan(plan, room.rest(area), model.presentation().hides(Concealed.STATE));
   }
 
   /// Returns what the *Inside* stage, if it is shown, leaves of `all` for the cards.

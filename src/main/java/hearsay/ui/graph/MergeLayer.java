@@ -5,17 +5,19 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.merge.MergePainter;
+import hearsay.ui.graph.merge.MergeRoom;
 import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Region;
 
-/// The table of a merge above the cards. The region draws nothing: it gives screen readers the
+/// The table of a merge beside or above the cards. The region draws nothing: it gives screen readers the
 /// table's place and text. JavaFX thread only.
 final class MergeLayer extends Region {
   /// The share of the cards' way after which the table begins to appear.
   private static final double CLEARED = 0.6;
 
   private Optional<MergeTable> shown = Optional.empty();
+  private MergeRoom room = MergeRoom.NONE;
   private Box box = new Box(0, 0, 0, 0);
   private boolean isAppearing;
   private double opacity = 1;
@@ -38,18 +40,17 @@ final class MergeLayer extends Region {
     setAccessibleRole(AccessibleRole.TEXT);
   }
 
-  /// Returns the height to leave free at the top of `area`. Once the table has gone, its room stays
-  /// while `isHeld`, so that no card moves away between two clicks.
-  double reserveSpace(Optional<MergeTable> table, Box area, double em, boolean isHeld) {
+  /// Returns the room to leave free in `area`. Once the table has gone, its room stays while
+  /// `isHeld`, so that no card moves away between two clicks.
+  MergeRoom reserveSpace(Optional<MergeTable> table, MergeRoom wanted, Box area, boolean isHeld) {
     isAppearing |= shown.isEmpty();
     shown = table;
-    double height =
-        shown.map(it -> MergePainter.height(it, area, em)).orElse(isHeld ? box.height() : 0);
-    box = new Box(area.x(), area.y(), area.width(), height);
+    room = shown.isPresent() ? wanted : isHeld ? room : MergeRoom.NONE;
+    box = room.table(area);
     setVisible(shown.isPresent());
     setAccessibleText(shown.map(MergeTable::text).orElse(""));
-    resizeRelocate(box.x(), box.y(), box.width(), height);
-    return height;
+    resizeRelocate(box.x(), box.y(), box.width(), box.height());
+    return room;
   }
 
   /// Lets a new table appear as the cards, which have come `progress` of their way, clear its room.

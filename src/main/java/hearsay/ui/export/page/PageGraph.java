@@ -23,6 +23,7 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.link.LinkRouter;
 import hearsay.ui.graph.merge.MergePainter;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.graph.merge.NarrowMerge;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
@@ -82,18 +83,18 @@ final class PageGraph {
 
   /// What the picture behind the cards shows from some time on.
   private record Moment(ShownSides sides, Lag lag, Optional<MergeTable> merge) {
-    double mergeHeight(Box area) {
+    MergeRoom mergeRoom(Box area) {
       if (merge.isEmpty()) {
-        return 0;
+        return MergeRoom.NONE;
       } else if (!isPhone(area)) {
-        return MergePainter.height(merge.get(), area, TEXT.notes());
+        return MergeRoom.of(merge.get(), area, TEXT.notes(), Arrangement.needsHeight(sides.origin()));
       }
       double height = narrow(merge.get(), area).height();
-      return height <= MERGE_SHARE * area.height() ? height : 0;
+      return new MergeRoom(height <= MERGE_SHARE * area.height() ? height : 0, 0);
     }
 
     void paintMerge(Surface surface, Box area) {
-      var room = new Box(0, 0, area.width(), mergeHeight(area));
+      var room = mergeRoom(area).table(area);
       if (room.height() > 0 && isPhone(area)) {
         narrow(merge.orElseThrow(), area).paint(surface);
       } else if (room.height() > 0) {
@@ -211,17 +212,17 @@ final class PageGraph {
     var router = new LinkRouter();
     return changes(moment -> {
       var now = moment.sides().origin();
-      var top = moment.mergeHeight(area);
+      var room = moment.mergeRoom(area);
       var plan =
           known.computeIfAbsent(
-              Arrangement.of(now, usual, top),
+              Arrangement.of(now, usual, room),
               it ->
                   preferred
                       .apply(it)
                       .orElseGet(() ->
                           it.apply(usual, area.width(), area.height(), now, Map.of(), text(area)))
                       .snapped());
-      return router.route(plan, now, new Box(0, top, area.width(), area.height() - top));
+      return router.route(plan, now, room.rest(area));
     });
   }
 

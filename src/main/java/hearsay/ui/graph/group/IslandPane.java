@@ -12,7 +12,7 @@ import javafx.scene.layout.CornerRadii;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
-/// The tints of the islands in a window. JavaFX fills such large areas faster than it blends the
+/// The ground of the islands in a window. JavaFX fills such large areas faster than it blends the
 /// pixels of [SidesPainter#paintIslands] into every frame. They also give screen readers the
 /// headings.
 public final class IslandPane extends Pane {
@@ -28,27 +28,29 @@ public final class IslandPane extends Pane {
     var wanted = List.of(islands, palette);
     if (!wanted.equals(shown)) {
       shown = wanted;
-      getChildren().setAll(islands.stream().map(island -> tint(island, palette)).toList());
+      getChildren().setAll(islands.stream().map(island -> ground(island, palette)).toList());
     }
     for (var i = 0; i < islands.size(); i++) {
       getChildren().get(i).setAccessibleText(picture.islands().get(i).heading().sentence());
     }
   }
 
-  private static Region tint(Island island, Palette palette) {
-    var hue = Argb.color(palette.side(island.side()));
-    // An opaque fill hides what is behind it, which then need not be drawn.
-    var colour =
-        Argb.color(palette.background())
-            .interpolate(
-                Argb.color(palette.sideEdge(island.side())), hue.getOpacity() * island.opacity());
+  private static Region ground(Island island, Palette palette) {
     var frame = island.frame().snapped();
-    var tint = new Region();
-    tint.setManaged(false);
-    tint.setAccessibleRole(AccessibleRole.TEXT);
-    tint.setBackground(
-        new Background(new BackgroundFill(colour, new CornerRadii(island.em()), Insets.EMPTY)));
-    tint.resizeRelocate(frame.x(), frame.y(), frame.width(), frame.height());
-    return tint;
+    var ground = new Region();
+    ground.setManaged(false);
+    ground.setAccessibleRole(AccessibleRole.TEXT);
+    ground.setBackground(
+        new Background(
+            fill(island, 0, palette.link(), palette),
+            fill(island, SidesPainter.SHORE, palette.diagramPartition(), palette)));
+    ground.resizeRelocate(frame.x(), frame.y(), frame.width(), frame.height());
+    return ground;
+  }
+
+  private static BackgroundFill fill(Island island, double inset, int argb, Palette palette) {
+    // An opaque fill hides what is behind it, which then need not be drawn.
+    var colour = Argb.color(palette.background()).interpolate(Argb.color(argb), island.opacity());
+    return new BackgroundFill(colour, new CornerRadii(island.em() - inset), new Insets(inset));
   }
 }

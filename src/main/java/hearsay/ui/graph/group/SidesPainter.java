@@ -12,6 +12,10 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.model.Island;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /// Draws a [SidesPicture] behind the links, without using JavaFX.
@@ -35,7 +39,7 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   /// The opacity of an island from which its heading and gaps are drawn.
   private static final double CLEARED = 0.7;
 
-  /// The height from which a tinted card gets its side's letter, in pixels.
+  /// The height from which a card without an island gets its side's letter, in pixels.
   private static final double LETTERED_HEIGHT = 26;
 
   /// The smallest font of a name above a card, in pixels.
@@ -44,15 +48,20 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   /// The size of a value that leaves the notes their whole line, in the em of an island.
   private static final double LOW_VALUE_EMS = 1.9;
 
+  /// The width of an island's outline, in pixels. It shows where its pale ground does not.
+  static final double SHORE = 1;
+
   /// Creates a painter whose texts shrink until they fit.
   public SidesPainter(Palette palette, SidesPicture picture) {
     this(palette, picture, 0);
   }
 
-  /// Paints the tints of the islands, which a window leaves to [IslandPane].
+  /// Paints the ground of the islands, which a window leaves to [IslandPane].
   public void paintIslands(Surface surface) {
     for (var it : picture.islands()) {
-      fill(surface, it.island().frame(), it.island().em(), palette.side(it.island().side()));
+      var frame = it.island().frame();
+      fill(surface, frame, it.island().em(), palette.link());
+      fill(surface, frame.grown(-SHORE), it.island().em() - SHORE, palette.diagramPartition());
     }
   }
 
@@ -67,10 +76,17 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
                   it.heading()::sentence, () -> paint(surface, it.island(), it.heading())));
     }
     picture.gaps().forEach(gap -> fadeIn(surface, gap.opacity(), () -> paint(surface, gap)));
-    picture.cards().forEach(card -> paintTint(surface, card));
-    picture.cards().stream()
-        .filter(it -> !it.name().isEmpty())
-        .forEach(it -> paintName(surface, it));
+    for (var side : picture.cardsBySide()) {
+      var bridges = bridges(side);
+      paintGround(surface, side, bridges, 0, palette.link());
+      paintGround(surface, side, bridges, SHORE, palette.diagramPartition());
+    }
+    for (var member : picture.cards()) {
+      paintLetter(surface, member);
+      if (!member.name().isEmpty()) {
+        paintName(surface, member);
+      }
+    }
   }
 
   /// Words and cracks appear only when the cards have almost cleared their room.
@@ -91,10 +107,10 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   }
 
   /// The area of the letter at a card's corner, or of the name above the card.
-  static Box nameBounds(SidesPicture.Tinted tinted) {
-    var card = tinted.card();
+  static Box nameBounds(SidesPicture.Member member) {
+    var card = member.card();
     var height = Math.min(Island.NAME_TAB, card.height() / 2);
-    return tinted.name().isEmpty()
+    return member.name().isEmpty()
         ? Box.around(new Point(card.x() - height / 4, card.y() - height / 4), height, height)
         : new Box(card.x(), card.y() - height, card.width(), height);
   }
@@ -138,8 +154,8 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     } else if (!value.isEmpty()) {
       surface.text(value, left + width, valueY, Anchor.END, size, true, palette.ink());
     }
-    FittedLine.of(heading.name(), picture.names(), NAME_EMS * em, rest, smallest)
-        .draw(surface, left, y, Anchor.START, true, palette.ink());
+    var name = whole(List.of(heading.name(), Group.letter(island.side())), NAME_EMS * em, rest);
+    name.draw(surface, left, y, Anchor.START, true, palette.ink());
     for (var note : heading.notes()) {
       y += Island.NOTE_EMS * em;
       var line = y - 1.2 * em > valueY ? width : rest;
@@ -148,9 +164,18 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
               ? note.text()
               : note.brief();
       var colour = note.isWarning() ? palette.cutText() : palette.ink();
-      FittedLine.of(text, picture.names(), em, line, smallest)
-          .draw(surface, left, y, Anchor.START, note.isWarning(), colour);
+      whole(List.of(text), em, line).draw(surface, left, y, Anchor.START, note.isWarning(), colour);
     }
+  }
+
+  /// Fits the first of some texts that need not be cut short, or else cuts the first.
+  private FittedLine whole(List<String> texts, double size, double width) {
+    var lines =
+        texts.stream().map(it -> FittedLine.of(it, picture.names(), size, width, smallest)).toList();
+    return lines.stream()
+        .filter(it -> !it.text().isEmpty() && !it.text().endsWith("…"))
+        .findFirst()
+        .orElse(lines.getFirst());
   }
 
   /// Draws a gap's mark with its words, if it has one, and the crack unless it is healed.
@@ -221,40 +246,55 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     }
   }
 
-  private static double tintMargin(Box card) {
-    return Math.min(12, 0.14 * card.height());
+  private static double rim(Box card) {
+    return Math.clamp(0.14 * card.height(), 2 * SHORE, 12);
   }
 
-  private void paintTint(Surface surface, SidesPicture.Tinted tinted) {
-    var card = tinted.card();
-    var side = tinted.side();
+  /// Joins each card to the nearest of those before it.
+  private static List<Segment> bridges(List<Box> cards) {
+    var centers = cards.stream().map(Box::center).toList();
+    var bridges = new ArrayList<Segment>();
+    for (var i = 1; i < centers.size(); i++) {
+      var at = centers.get(i);
+      var nearest = Collections.min(centers.subList(0, i), Comparator.comparingDouble(at::distance));
+      bridges.add(new Segment(nearest, at));
+    }
+    return bridges;
+  }
+
+  /// Paints the rims and bridges of one side as one shape, which lacks `inset` pixels at its edge.
+  private static void paintGround(
+      Surface surface, List<Box> cards, List<Segment> bridges, double inset, int argb) {
+    var rim = rim(cards.getFirst());
+    bridges.forEach(it -> it.draw(surface, 3 * rim - 2 * inset, argb));
+    cards.forEach(it -> fill(surface, it.grown(rim - inset), 2 * rim - inset, argb));
+  }
+
+  private void paintLetter(Surface surface, SidesPicture.Member member) {
+    var card = member.card();
     var isTiny = card.width() == card.height();
-    var margin = tintMargin(card);
-    var halo = card.grown(margin);
-    var colour = palette.sideEdge(side);
-    fill(surface, halo, isTiny ? halo.width() / 4 : 2 * margin, colour);
-    if (card.height() >= LETTERED_HEIGHT && (isTiny || tinted.name().isEmpty())) {
+    if (card.height() >= LETTERED_HEIGHT && (isTiny || member.name().isEmpty())) {
       var radius = Math.clamp(0.24 * card.height(), 0.8 * smallest, 15);
       var inset = -0.45 * radius;
       var at = new Point(card.x() + inset, card.y() + inset);
       surface.disc(at.x(), at.y(), radius, palette.ink());
-      var letter = Group.letter(side);
+      var letter = Group.letter(member.side());
       var size = TextWidth.fittingSize(letter, 1.3 * radius, 1.7 * radius);
       surface.centred(letter, at.x(), at.y(), size, true, palette.background());
     }
   }
 
-  /// Writes a side's name on a tab that stands on a card's tint.
-  private void paintName(Surface surface, SidesPicture.Tinted tinted) {
-    var card = tinted.card();
+  /// Writes a side's name on a tab that stands on a card's rim.
+  private void paintName(Surface surface, SidesPicture.Member member) {
+    var card = member.card();
     var least = Math.max(smallest, SMALLEST_NAME);
     var largest = Math.min(0.2 * Math.min(card.width(), card.height()), Island.NAME_TAB / 1.4);
     var size = Math.max(least, largest);
     // Cards may stand side by side, whereas the names above tiny cards are far apart.
     var room = card.width() == card.height() ? Double.MAX_VALUE : card.width() - least / 2;
-    var name = FittedLine.of(tinted.name(), picture.names(), size, room, least);
+    var name = FittedLine.of(member.name(), picture.names(), size, room, least);
     var height = 1.4 * name.size();
-    var at = new Point(card.center().x(), card.y() - 0.7 * tintMargin(card) - height / 2);
+    var at = new Point(card.center().x(), card.y() - 0.7 * rim(card) - height / 2);
     fill(surface, Box.around(at, name.width() + 0.7 * height, height), height / 2, palette.ink());
     name.draw(
         surface, at.x(), at.y() + 0.36 * name.size(), Anchor.MIDDLE, true, palette.background());

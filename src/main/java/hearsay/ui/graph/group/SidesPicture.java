@@ -1,5 +1,9 @@
 package hearsay.ui.graph.group;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import hearsay.base.text.ShortNames;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.merge.ShownSides;
@@ -12,19 +16,21 @@ import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.Island;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// What [SidesPainter] draws of the [ShownSides]: either islands, or a tint around each card if the
-/// cards stay where they are.
+/// What [SidesPainter] draws of the [ShownSides]: either islands or, if the cards stay where they
+/// are, a rim around each that is joined to the others of its side.
 ///
 /// @param cuts the number of cut links between the islands
 /// @param isOneWay whether any of those links is open in the other direction
 public record SidesPicture(
-    List<Labelled> islands, List<Tinted> cards, int cuts, boolean isOneWay, ShortNames names) {
+    List<Labelled> islands, List<Member> cards, int cuts, boolean isOneWay, ShortNames names) {
   public static final SidesPicture NONE =
       new SidesPicture(List.of(), List.of(), 0, false, ShortNames.NONE);
 
@@ -44,7 +50,7 @@ public record SidesPicture(
   /// A card with the index of its side.
   ///
   /// @param name the name that a story gave to the side, if this card shows it; else empty
-  public record Tinted(Box card, int side, String name) {}
+  public record Member(Box card, int side, String name) {}
 
   /// Describes the sides, if there are several. Islands that are fading out have no heading.
   ///
@@ -53,7 +59,7 @@ public record SidesPicture(
     var isApart = sides.list().size() > 1;
     if (plan.islands().isEmpty()) {
       return isApart
-          ? new SidesPicture(List.of(), tinted(sides, plan), 0, false, sides.origin().shortNames())
+          ? new SidesPicture(List.of(), members(sides, plan), 0, false, sides.origin().shortNames())
           : NONE;
     }
     var headings = isApart ? SideHeading.ofSides(sides, lag) : Map.<Integer, SideHeading>of();
@@ -73,8 +79,8 @@ public record SidesPicture(
         islands, List.of(), links.gap().size(), isOneWay, sides.origin().shortNames());
   }
 
-  private static List<Tinted> tinted(ShownSides sides, CardPlan plan) {
-    var cards = new ArrayList<Tinted>();
+  private static List<Member> members(ShownSides sides, CardPlan plan) {
+    var cards = new ArrayList<Member>();
     for (var side : sides.now().external().addToGroups(sides.running())) {
       var name = SideNames.given(side, sides.origin()).orElse("");
       var boxes =
@@ -85,10 +91,17 @@ public record SidesPicture(
       for (var box : boxes) {
         // Tiny cards stand too close for a name on each, so only the topmost one has it.
         var isNamed = box.width() != box.height() || box.equals(boxes.getFirst());
-        cards.add(new Tinted(box, side.index(), isNamed ? name : ""));
+        cards.add(new Member(box, side.index(), isNamed ? name : ""));
       }
     }
     return List.copyOf(cards);
+  }
+
+  /// The cards of each side that has no island, from top to bottom.
+  Collection<List<Box>> cardsBySide() {
+    return cards.stream()
+        .collect(groupingBy(Member::side, TreeMap::new, mapping(Member::card, toList())))
+        .values();
   }
 
   /// The spaces between the islands, in screen order.

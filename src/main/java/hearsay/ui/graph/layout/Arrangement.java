@@ -9,6 +9,7 @@ import hearsay.journal.text.SideNames;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
@@ -24,17 +25,36 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /// Why cards leave their usual places for a while: to stand on the islands of a partition, or to
-/// leave room above them. The cards keep their neighbours, and never grow.
+/// leave room for a merge table. The cards keep their neighbours, and never grow.
 ///
 /// @param seats the islands with their cards, from left to right or top to bottom; empty for none
 /// @param notes the number of lines that each island needs under its name
 /// @param top the height to leave free above the cards, in pixels
-public record Arrangement(List<Seat> seats, int notes, double top) {
-  static final Arrangement USUAL = new Arrangement(List.of(), 0, 0);
+/// @param right the width to leave free beside them
+public record Arrangement(List<Seat> seats, int notes, double top, double right) {
+  static final Arrangement USUAL = new Arrangement(List.of(), 0, 0, 0);
 
-  /// Returns the arrangement of the cards in `usual` for a snapshot. Except in a crowd, their order
-  /// depends only on the snapshot, and not on where they stand in `usual`.
+  /// How far the loudest badge rises above its card, in the card's em.
+  private static final double BADGE_EMS = 1.1;
+
+  /// The ratio of width to height up to which the links may form a flatter figure than usual.
+  private static final double FLATTEST = 3;
+
+  /// Whether the cards of a snapshot form a figure that a lower area would flatten. Islands need the
+  /// width more.
+  public static boolean needsHeight(ClusterSnapshot snapshot) {
+    return snapshot.nodes().size() > 2 && snapshot.groups().size() < 2;
+  }
+
+  /// Returns the arrangement that leaves `top` pixels free above the cards.
   public static Arrangement of(ClusterSnapshot snapshot, CardPlan usual, double top) {
+    return of(snapshot, usual, new MergeRoom(top, 0));
+  }
+
+  /// Returns the arrangement of the cards in `usual` for a snapshot. Their order
+  /// depends only on the snapshot, and not on where they stand in `usual`.
+  public static Arrangement of(ClusterSnapshot snapshot, CardPlan usual, MergeRoom room) {
+    var top = room.top();
     var count = snapshot.groups().size();
     if (count < 2
         || count > Island.MAX_SIDES
@@ -44,7 +64,7 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
           count > 1
               && snapshot.groups().stream()
                   .anyMatch(it -> SideNames.given(it, snapshot).isPresent());
-      return new Arrangement(List.of(), 0, hasNames ? top + Island.NAME_TAB : top);
+      return new Arrangement(List.of(), 0, hasNames ? top + Island.NAME_TAB : top, room.right());
     }
     var groups = snapshot.external().addToGroups(snapshot.groups());
     var seats = snapshot.seats();
@@ -60,21 +80,10 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
         seats.stream()
             .map(seat -> seat.with(cards.getOrDefault(seat.index(), List.of())))
             .filter(seat -> !seat.nodes().isEmpty())
-            .sorted(NodePlacement.isFree(snapshot) ? fromLeft(usual) : (_, _) -> 0)
             .toList(),
         notes,
-        top);
-  }
-
-  /// The journal cannot tell where the nodes of a crowd stand, so their sides are ordered here.
-  /// Those that are spread over the whole stage keep the journal's order.
-  private static Comparator<Seat> fromLeft(CardPlan usual) {
-    var xs = usual.boxes().values().stream().mapToDouble(Box::x).summaryStatistics();
-    double band = Math.max(1, xs.getMax() - xs.getMin()) / 4;
-    return Comparator.comparingLong(seat -> {
-      double x = seat.nodes().stream().mapToDouble(it -> usual.box(it).x()).average().orElse(0);
-      return Math.round((x - xs.getAverage()) / band);
-    });
+        top,
+        room.right());
   }
 
   /// Whether a crashed node stands between three or more sides, or is on a side of its own on which
@@ -125,7 +134,7 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
 
   /// Whether two arrangements differ at most in their sizes.
   boolean isLike(Arrangement other) {
-    return seats.equals(other.seats) && (top > 0) == (other.top > 0);
+    return seats.equals(other.seats) && (top > 0) == (other.top > 0) && (right > 0) == (other.right > 0);
   }
 
   /// Rearranges the cards of `usual`, which fill an area of `width` × `height` pixels.
@@ -142,7 +151,7 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
       return usual;
     }
     var area = new Box(0, 0, width, height);
-    var free = new Box(0, top, width, Math.max(1, height - top));
+    var free = new MergeRoom(top, right).rest(area);
     if (usual.metrics().isOpened()) {
       return OpenedLayout.rearranged(usual, this, free, CardForm.of(snapshot));
     }
@@ -152,6 +161,9 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
     var shapes = new IslandShapes(seats, snapshot, isStacked);
     for (var islands : IslandFrames.candidates(this, free, isStacked)) {
       var parts = islands.isEmpty() ? List.of(whole(usual, free, topology)) : shapes.parts(islands);
+      if (top > 0 || !islands.isEmpty()) {
+        parts = parts.stream().map(it -> belowBadges(it, usual.metrics())).toList();
+      }
       var plan =
           new CardLayout(area, parts, topology, text, CardForm.of(snapshot))
               .plan(size -> CardMetrics.LARGEST.compare(size, usual.metrics()) >= 0, dragged);
@@ -161,12 +173,33 @@ public record Arrangement(List<Seat> seats, int notes, double top) {
     return Collections.min(plans, Comparator.comparing(CardPlan::metrics, CardMetrics.LARGEST));
   }
 
-  /// A few cards in a lower area need other places for their links to stay visible.
+  /// Keeps the badges of the topmost cards out of the table or the heading above a part.
+  private static Part belowBadges(Part part, CardMetrics largest) {
+    var area = part.area();
+    var badge = Math.min(BADGE_EMS * largest.em(), area.height() / 6);
+    return new Part(new MergeRoom(badge, 0).rest(area), part.names(), part.shape());
+  }
+
+  /// A few cards in a smaller area need other places for their links to stay visible.
   private static Part whole(CardPlan usual, Box area, String topology) {
     var names = List.copyOf(usual.boxes().keySet());
     var isFew = names.size() <= CardSizes.MAX_PRESENTED;
-    var shape = isFew ? Shape.of(topology, names.size()) : Shape.stretching(centers(names, usual));
-    return new Part(area, names, shape);
+    var centers = centers(names, usual);
+    var shape = isFew ? Shape.of(topology, names.size()) : Shape.stretching(centers);
+    var xs = centers.stream().mapToDouble(Point::x).summaryStatistics();
+    var ys = centers.stream().mapToDouble(Point::y).summaryStatistics();
+    var flatness = (xs.getMax() - xs.getMin()) / Math.max(1, ys.getMax() - ys.getMin());
+    return new Part(area, names, noFlatter(shape, Math.max(FLATTEST, flatness)));
+  }
+
+  /// Narrows a shape until its centres span at most `flatness` times as much width as height.
+  private static Shape noFlatter(Shape shape, double flatness) {
+    return (count, width, height, cell) -> {
+      var used = Math.min(width, cell.width() + flatness * Math.max(1, height - cell.height()));
+      return shape.centers(count, used, height, cell).stream()
+          .map(at -> new Point(at.x() + (width - used) / 2, at.y()))
+          .toList();
+    };
   }
 
   private static List<Point> centers(List<String> names, CardPlan plan) {

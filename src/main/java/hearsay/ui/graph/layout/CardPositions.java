@@ -7,6 +7,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.link.LinkRouter;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.graph.model.CardForm;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
@@ -122,14 +123,13 @@ public final class CardPositions {
   /// The card positions in window coordinates.
   ///
   /// @param origin the snapshot whose sides stand apart; see [hearsay.journal.merge.ShownSides]
-  /// @param top the height to leave free above the cards, in pixels
   /// @param realNanos the time of the frame, because the time shown may stand still in history
   public CardPlan at(
-      ShownMoment now, ClusterSnapshot origin, TextSize text, double top, long realNanos) {
+      ShownMoment now, ClusterSnapshot origin, TextSize text, MergeRoom room, long realNanos) {
     var snapshot = now.snapshot();
-    layOut(snapshot, origin, text, top);
+    layOut(snapshot, origin, text, room);
     var area = camera.area();
-    var routed = router.route(whole, snapshot, new Box(0, top, area.width(), area.height() - top));
+    var routed = router.route(whole, snapshot, room.rest(new Box(0, 0, area.width(), area.height())));
     animation.moveOrigin(new Point(area.x(), area.y()));
     var animated =
         animation.toward(
@@ -139,7 +139,8 @@ public final class CardPositions {
                 snapshot.nodes().keySet(),
                 arrangement.sides(),
                 arrangement.order(),
-                top > 0,
+                room.top() > 0,
+                room.right() > 0,
                 isInside()),
             now.isJump(),
             realNanos);
@@ -188,7 +189,7 @@ public final class CardPositions {
     return appearance.reducedMotionProperty().get();
   }
 
-  /// Moves a card to a position given in fractions of the graph. On an island or below a merge,
+  /// Moves a card to a position given in fractions of the graph. On an island or with a merge,
   /// that leaves its usual place as it is. On the *Inside* stage, cards stay where they are.
   public void drag(String node, double[] position) {
     if (!isInside()) {
@@ -197,9 +198,9 @@ public final class CardPositions {
     }
   }
 
-  private void layOut(ClusterSnapshot snapshot, ClusterSnapshot origin, TextSize text, double top) {
+  private void layOut(ClusterSnapshot snapshot, ClusterSnapshot origin, TextSize text, MergeRoom room) {
     var isNew = layOutUsual(snapshot, text);
-    var next = Arrangement.of(origin, usual, top);
+    var next = Arrangement.of(origin, usual, room);
     if (!next.isLike(arrangement)) {
       arrangedDrags.clear();
     }

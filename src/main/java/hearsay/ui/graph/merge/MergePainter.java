@@ -23,11 +23,13 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.Surface.Anchor;
 import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
+import java.util.Optional;
 
-/// Draws a [MergeTable]: a tinted row for each side, and the result beneath them. Equal painters
+/// Draws a [MergeTable]: a grey row for each side, and the result beneath them. Equal painters
 /// draw the same picture.
 public record MergePainter(MergeTable table, Palette palette) {
   private static final double MAX_SHARE_OF_HEIGHT = 1 / 3.0;
+  private static final double MAX_SHARE_OF_WIDTH = 0.38;
   private static final double MAX_FONT_EMS = 2.3;
 
   /// The smallest font size, in pixels.
@@ -35,6 +37,9 @@ public record MergePainter(MergeTable table, Palette palette) {
 
   /// The factor by which whole names may shrink the table.
   private static final double MIN_SCALE = 0.85;
+
+  /// The factor by which a table may be smaller beside the cards than above them.
+  private static final double MIN_SCALE_BESIDE = 0.65;
 
   /// The space around the table, as a multiple of its font size.
   static final double GAP = 0.2;
@@ -53,11 +58,23 @@ public record MergePainter(MergeTable table, Palette palette) {
     return font < MIN_FONT ? 0 : Math.min(room, Math.ceil(font * (layout.height() + 2 * GAP)));
   }
 
+  /// Returns the room beside the cards, unless the table would be much smaller there than above.
+  static Optional<MergeRoom> beside(MergeTable table, Box area, double em) {
+    var layout = new MergeLayout(table.shortened());
+    var width = layout.maxWidth() + 2 * GAP;
+    var height = layout.height() + 2 * GAP;
+    var fitting = Math.min(MAX_SHARE_OF_WIDTH * area.width() / width, area.height() / height);
+    var font = Math.min(MAX_FONT_EMS * em, fitting);
+    return font < Math.max(MIN_FONT, MIN_SCALE_BESIDE * height(table, area, em) / height)
+        ? Optional.empty()
+        : Optional.of(new MergeRoom(Math.floor(font * height), Math.ceil(font * width)));
+  }
+
   private static double font(MergeLayout layout, double width, double height) {
     return Math.min(width / (layout.minWidth() + 2 * GAP), height / (layout.height() + 2 * GAP));
   }
 
-  /// Draws the table in the middle of `box`, which has the area's width and the reserved [#height].
+  /// Draws the table in the middle of `box`, which is that of its [MergeRoom].
   public void paint(Surface surface, Box box) {
     var whole = new MergeLayout(table);
     var brief = new MergeLayout(table.shortened());
@@ -71,7 +88,7 @@ public record MergePainter(MergeTable table, Palette palette) {
     }
   }
 
-  /// Draws the tint of a side's row, or the frame of the result's.
+  /// Draws the ground of a side's row, or the frame of the result's.
   void paintBand(Surface surface, Row row, Box band, double font) {
     new Drawing(surface, palette, new MergeLayout(table), font, band).band(row, band);
   }
@@ -113,7 +130,7 @@ public record MergePainter(MergeTable table, Palette palette) {
       if (row.side() == Row.RESULT) {
         band.draw(surface, 0.3 * font, Math.max(1, 0.06 * font), palette.ink());
       } else {
-        band.draw(surface, 0.3 * font, 0, palette.side(row.side()));
+        band.draw(surface, 0.3 * font, 0, palette.diagramPartition());
       }
     }
 

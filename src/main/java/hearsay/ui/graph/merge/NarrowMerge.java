@@ -30,7 +30,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
 
   private record Placed(Cell cell, Box box) {}
 
-  /// A row's tinted band with its cells, or the note with its words.
+  /// A row's band with its cells, or the note with its words.
   private record Band(Box box, List<Placed> cells) {}
 
   public double height() {

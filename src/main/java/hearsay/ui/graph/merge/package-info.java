@@ -1,2 +1,2 @@
-/// Draws the table of a merge above the graph, without JavaFX. Start with [MergePainter].
+/// Draws the table of a merge beside or above the graph, without JavaFX. Start with [MergePainter].
 package hearsay.ui.graph.merge;

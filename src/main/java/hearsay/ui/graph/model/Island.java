@@ -3,7 +3,7 @@ package hearsay.ui.graph.model;
 import hearsay.ui.graph.geometry.Box;
 import java.util.Set;
 
-/// The tinted area on which the cards of one side of a partition stand.
+/// The grey area on which the cards of one side of a partition stand.
 ///
 /// @param side the side's index
 /// @param cards the side's nodes, and any that belong to no side but stand here, such as a crashed

@@ -49,7 +49,7 @@ const SHORT_SCREEN = 420;
 
 function screenShape() {
   if (innerWidth < 0.9 * innerHeight) return 'tall';
-  return data.isStory && innerHeight < SHORT_SCREEN && innerWidth > 1.5 * SHORT_SCREEN
+  return data.isStory && innerHeight < SHORT_SCREEN && innerWidth > 1.2 * SHORT_SCREEN
     ? 'short'
     : '';
 }

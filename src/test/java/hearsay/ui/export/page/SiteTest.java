@@ -117,6 +117,20 @@ class SiteTest {
   }
 
   @Test
+  void mergeTableIsLegibleOnAPhoneHeldSideways() throws Exception {
+    browser.resize(667, 375);
+    browser.prefer("reduce", "light");
+    browser.open(site);
+
+    answer(2);
+
+    var heights =
+        "[...%s.querySelectorAll('#graph text')].filter(it => it.textContent === 'Europe')"
+            + ".map(it => it.getBoundingClientRect().height >= 12).join()";
+    assertThat(browser.value(heights.formatted(FRAME))).isEqualTo("true");
+  }
+
+  @Test
   void questionLeavesKeysAndHistoryAloneAndIsAskedAgainAfterAReload() throws Exception {
     browser.open(site);
     var entries = browser.value("history.length");

@@ -48,29 +48,23 @@ class PartitionPictureTest {
       var _ =
           PictureExport.write(session, format, PictureExport.View.GRAPH, options, file, _ -> {});
 
-      for (var side : journal.latest().groups()) {
-        var tint = Palette.of(false).side(side.index());
-        if (format == Format.SVG) {
-          assertThat(FILL.matcher(Files.readString(file)).results())
-              .anyMatch(fill -> isTinted(Integer.parseInt(fill.group(1), 16), tint));
-        } else {
-          var pixels = ImageIO.read(file.toFile()).getRGB(0, 0, WIDTH, HEIGHT, null, 0, WIDTH);
-          assertThat(Arrays.stream(pixels).filter(pixel -> isTinted(pixel, tint)).count())
-              .as("%s of side %s", format, side.letter())
-              .isGreaterThan(WIDTH * HEIGHT / 50);
-        }
+      var ground = Palette.of(false).diagramPartition();
+      var sides = journal.latest().groups().size();
+      if (format == Format.SVG) {
+        assertThat(FILL.matcher(Files.readString(file)).results())
+            .filteredOn(fill -> isNear(Integer.parseInt(fill.group(1), 16), ground))
+            .hasSizeGreaterThanOrEqualTo(sides);
+      } else {
+        var pixels = ImageIO.read(file.toFile()).getRGB(0, 0, WIDTH, HEIGHT, null, 0, WIDTH);
+        assertThat(Arrays.stream(pixels).filter(pixel -> isNear(pixel, ground)).count())
+            .as("%s", format)
+            .isGreaterThan(sides * WIDTH * HEIGHT / 50);
       }
     }
   }
 
-  private static boolean isTinted(int pixel, int tint) {
-    var opacity = (tint >>> 24) / 255.0;
-    var background = Palette.of(false).background();
+  private static boolean isNear(int pixel, int colour) {
     return Stream.of(0, 8, 16)
-        .allMatch(shift -> {
-          var blended =
-              opacity * (tint >> shift & 255) + (1 - opacity) * (background >> shift & 255);
-          return Math.abs((pixel >> shift & 255) - blended) < 6;
-        });
+        .allMatch(shift -> Math.abs((pixel >> shift & 255) - (colour >> shift & 255)) < 6);
   }
 }

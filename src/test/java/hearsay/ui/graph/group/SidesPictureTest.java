@@ -17,10 +17,13 @@ import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.Splits;
 import hearsay.ui.graph.Stages;
+import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.model.narration.claim.PartitionStatus;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,7 +156,7 @@ class SidesPictureTest {
   }
 
   @Test
-  void moreThanFourSidesAreTintedAndLettered() {
+  void moreThanFourSidesAreLettered() {
     var picture = picture(Splits.world("abcdea").snapshot(), Lag.NONE);
 
     var drawn =
@@ -162,9 +165,44 @@ class SidesPictureTest {
     assertThat(picture.islands()).isEmpty();
     assertThat(picture.cards())
         .hasSize(6)
-        .map(SidesPicture.Tinted::side)
+        .map(SidesPicture.Member::side)
         .containsOnly(0, 1, 2, 3, 4);
     assertThat(drawn).contains(">A<", ">E<");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"aabbb", "abcdd", "abcdea"})
+  void sidesHaveNoColourOfTheirOwn(String split) {
+    var palette = Palette.of(false);
+    var painter = new SidesPainter(palette, picture(Splits.world(split).snapshot(), Lag.NONE));
+
+    var drawn = SvgSurface.elements(split.contains("e") ? painter::paint : painter::paintIslands);
+
+    assertThat(Pattern.compile("#\\p{XDigit}{6}").matcher(String.join("", drawn)).results())
+        .map(it -> 0xFF000000 | Integer.parseInt(it.group().substring(1), 16))
+        .contains(palette.diagramPartition())
+        .isSubsetOf(palette.diagramPartition(), palette.link(), palette.ink(), palette.background());
+  }
+
+  @Test
+  void withoutIslandsTheCardsOfASideAreJoined() {
+    var picture = picture(Splits.world("abcdeaab").snapshot(), Lag.NONE);
+
+    var drawn = SvgSurface.elements(new SidesPainter(Palette.of(false), picture)::paint);
+
+    // Three bridges, each with an outline.
+    assertThat(drawn).filteredOn(it -> it.startsWith("<line")).hasSize(6);
+  }
+
+  @Test
+  void aNarrowIslandHasItsLetterRatherThanHalfAName() {
+    var now = Splits.world("abcd").snapshot();
+    var plan = Splits.plan(now, new Box(0, 0, 260, 200));
+    var picture = SidesPicture.of(ShownSides.of(now), plan, LinkFrame.EMPTY, Lag.NONE);
+
+    var drawn = SvgSurface.elements(new SidesPainter(Palette.of(false), picture, 12)::paint);
+
+    assertThat(String.join("", drawn)).contains(">A<", ">D<").doesNotContain("…");
   }
 
   @Test
@@ -200,9 +238,9 @@ class SidesPictureTest {
         SideHeading.ofSides(ShownSides.joined(before, partly).orElseThrow(), Lag.of(partly));
     var then = SideHeading.ofSides(ShownSides.joined(before, fully).orElseThrow(), Lag.of(fully));
 
-    assertThat(first.get(0).sentence()).endsWith("0 → …");
-    assertThat(then.get(0).value()).isEqualTo("2");
-    assertThat(then.get(0).notes()).hasSize(1);
+    assertThat(first.get(1).sentence()).endsWith("0 → …");
+    assertThat(then.get(1).value()).isEqualTo("2");
+    assertThat(then.get(1).notes()).hasSize(1);
   }
 
   @Test

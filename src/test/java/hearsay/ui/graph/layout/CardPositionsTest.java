@@ -16,6 +16,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.group.SidesPainter;
 import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.link.LinkFrame;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
@@ -131,7 +132,7 @@ class CardPositionsTest {
     var usual = shown(GraphWorld.mesh(5));
     var plan = shown(split);
     var island = plan.islands().getLast().body();
-    assertThat(plan.box("n1").center().distance(island.center())).isLessThan(2);
+    assertThat(plan.box("n1").contains(island.center())).isTrue();
 
     positions.drag("n1", new double[] {0, 1});
 
@@ -165,7 +166,7 @@ class CardPositionsTest {
         new ShownMoment(now, now, List.of(), isJump, true, 0, 0),
         now,
         TextSize.of(appearance),
-        0,
+        MergeRoom.NONE,
         nanos);
   }
 }

@@ -9,6 +9,7 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.settings.Appearance;
@@ -160,6 +161,6 @@ class InsidePositionsTest {
     camera.fit(area, world.names.size());
     positions.chooseOpened(area, now);
     return positions.at(
-        new ShownMoment(now, now, List.of(), isJump, true, 0, 0), now, TEXT, 0, nanos);
+        new ShownMoment(now, now, List.of(), isJump, true, 0, 0), now, TEXT, MergeRoom.NONE, nanos);
   }
 }
