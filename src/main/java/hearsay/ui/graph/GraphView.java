@@ -436,7 +436,9 @@ public final class GraphView extends Region {
             .map(it -> MergeRoom.of(it, area, textSize().notes(), needsHeight))
             .orElse(MergeRoom.NONE);
     var table =
-        recovery.table().filter(_ -> showsMerge && places.canLeaveFree(wanted.top(), snapshot, textSize()));
+        recovery
+            .table()
+            .filter(_ -> showsMerge && places.canLeaveFree(wanted.top(), snapshot, textSize()));
     treeDisplay.setMergeShown(table.isPresent());
     var room = merge.reserveSpace(table, wanted, area, isHeld);
     plan = places.at(now, sides.origin(), textSize(), room, model.frameNanos());

@@ -10,8 +10,8 @@ import java.util.Optional;
 import javafx.scene.AccessibleRole;
 import javafx.scene.layout.Region;
 
-/// The table of a merge beside or above the cards. The region draws nothing: it gives screen readers the
-/// table's place and text. JavaFX thread only.
+/// The table of a merge beside or above the cards. The region draws nothing: it gives screen
+/// readers the table's place and text. JavaFX thread only.
 final class MergeLayer extends Region {
   /// The share of the cards' way after which the table begins to appear.
   private static final double CLEARED = 0.6;

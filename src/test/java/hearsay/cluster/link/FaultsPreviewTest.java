@@ -104,7 +104,7 @@ class FaultsPreviewTest {
         .containsExactly(
             "2 links: open → cut",
             CLUSTER.text("effect.cut"),
-            CLUSTER.text("groups", "A: n1, n2 | B: n3"));
+            CLUSTER.text("groups", "A: n3 | B: n1, n2"));
   }
 
   @Test

@@ -47,8 +47,7 @@ class MergeTableTest {
     var sides = table(Merges.merged(healAll(story))).orElseThrow().sides();
     assertThat(sides)
         .map(Row::name)
-        .isEqualTo(
-            before.groups().stream().map(it -> SideNames.title(before, it)).toList());
+        .isEqualTo(before.groups().stream().map(it -> SideNames.title(before, it)).toList());
     assertThat(sides).map(Row::side).isEqualTo(before.seats().stream().map(Seat::index).toList());
   }
 

@@ -25,7 +25,7 @@ class GroupsTest {
     return Story.of(Rule.PN, nodes);
   }
 
-  /// "A: n3 hears B · B: n1 n2"
+  /// "A: n1 n2 · B: n3 hears A"
   private static String groups(Story story) {
     return story.snapshot().groups().stream()
         .map(GroupsTest::text)
@@ -73,7 +73,7 @@ class GroupsTest {
   void aOneWayCutSplitsAndTellsWhoHearsWhom() {
     var story = mesh("n1", "n2", "n3").sever("n3", "n1").sever("n3", "n2");
 
-    assertThat(groups(story)).isEqualTo("A: n1 n2 · B: n3 hears A");
+    assertThat(groups(story)).isEqualTo("A: n3 hears B · B: n1 n2");
   }
 
   @Test
@@ -91,7 +91,7 @@ class GroupsTest {
 
     story.start("n2");
 
-    assertThat(groups(story)).isEqualTo("A: n1 n2 n3");
+    assertThat(groups(story)).isEqualTo("B: n1 n2 n3");
   }
 
   @Test

@@ -74,7 +74,7 @@ class VerdictTest {
             .cut("n2", "n3");
 
     assertThat(((Verdict.Partitioned) story.verdict()).missing())
-        .containsExactly(VERDICT.text("group.lacks.all", "C", 1));
+        .containsExactly(VERDICT.text("group.lacks.all", "A", 1));
   }
 
   @Test

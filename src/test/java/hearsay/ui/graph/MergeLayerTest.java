@@ -8,6 +8,7 @@ import hearsay.teach.lesson.file.LessonLibrary;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.SvgSurface;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.merge.MergeRoom;
 import hearsay.ui.model.lesson.Lessons;
 import hearsay.ui.model.mode.WindowMode;
 import hearsay.ui.model.presentation.Presentation;
@@ -22,18 +23,21 @@ import org.testfx.framework.junit5.ApplicationExtension;
 class MergeLayerTest {
   private static final Box AREA = new Box(0, 0, 1366, 520);
 
+  private static final MergeRoom ROOM = new MergeRoom(150, 500);
+
   private final MergeLayer layer = new MergeLayer();
 
   @Test
-  void theTableTakesTheTopOfTheStage() {
-    assertThat(layer.reserveSpace(table(), AREA, 16, false)).isBetween(100.0, AREA.height() / 3);
+  void theTableTakesItsRoom() {
+    assertThat(layer.reserveSpace(table(), ROOM, AREA, false)).isEqualTo(ROOM);
+    assertThat(layer.taken()).isEqualTo(new Box(866, 185, 500, 150));
     assertThat(layer.getAccessibleText()).contains("2 + 2 = 4");
     assertThat(SvgSurface.elements(layer.picture(Palette.of(false))::paint)).isNotEmpty();
   }
 
   @Test
   void aNewTableAppearsOnlyAsTheCardsClearItsRoom() {
-    var _ = layer.reserveSpace(table(), AREA, 16, false);
+    var _ = layer.reserveSpace(table(), ROOM, AREA, false);
 
     assertThat(Stream.of(0.0, 0.5, 1.0, 0.0).map(this::opacityAt)).containsExactly(0d, 0d, 1d, 1d);
   }
@@ -53,8 +57,8 @@ class MergeLayerTest {
     var hunt = LessonLibrary.open().find("which-rule", 0).orElseThrow().lesson().orElseThrow();
     var place = new ShownPlace(null, new Lessons.View.Starting(hunt), false, false);
     var asking = Presentation.of(new WindowMode.InLesson(false, hunt.setup()), place);
-    assertThat(layer.reserveSpace(table().filter(_ -> asking.showsMerge()), AREA, 16, false))
-        .isZero();
+    assertThat(layer.reserveSpace(table().filter(_ -> asking.showsMerge()), ROOM, AREA, false))
+        .isEqualTo(MergeRoom.NONE);
     assertThat(layer.getAccessibleText()).isEmpty();
     assertThat(SvgSurface.elements(layer.picture(Palette.of(false))::paint)).isEmpty();
   }

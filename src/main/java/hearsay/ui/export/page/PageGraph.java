@@ -87,7 +87,8 @@ final class PageGraph {
       if (merge.isEmpty()) {
         return MergeRoom.NONE;
       } else if (!isPhone(area)) {
-        return MergeRoom.of(merge.get(), area, TEXT.notes(), Arrangement.needsHeight(sides.origin()));
+        return MergeRoom.of(
+            merge.get(), area, TEXT.notes(), Arrangement.needsHeight(sides.origin()));
       }
       double height = narrow(merge.get(), area).height();
       return new MergeRoom(height <= MERGE_SHARE * area.height() ? height : 0, 0);

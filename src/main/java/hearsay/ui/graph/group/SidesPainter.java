@@ -171,7 +171,9 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
   /// Fits the first of some texts that need not be cut short, or else cuts the first.
   private FittedLine whole(List<String> texts, double size, double width) {
     var lines =
-        texts.stream().map(it -> FittedLine.of(it, picture.names(), size, width, smallest)).toList();
+        texts.stream()
+            .map(it -> FittedLine.of(it, picture.names(), size, width, smallest))
+            .toList();
     return lines.stream()
         .filter(it -> !it.text().isEmpty() && !it.text().endsWith("…"))
         .findFirst()
@@ -256,7 +258,8 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     var bridges = new ArrayList<Segment>();
     for (var i = 1; i < centers.size(); i++) {
       var at = centers.get(i);
-      var nearest = Collections.min(centers.subList(0, i), Comparator.comparingDouble(at::distance));
+      var nearest =
+          Collections.min(centers.subList(0, i), Comparator.comparingDouble(at::distance));
       bridges.add(new Segment(nearest, at));
     }
     return bridges;

@@ -40,8 +40,8 @@ public record Arrangement(List<Seat> seats, int notes, double top, double right)
   /// The ratio of width to height up to which the links may form a flatter figure than usual.
   private static final double FLATTEST = 3;
 
-  /// Whether the cards of a snapshot form a figure that a lower area would flatten. Islands need the
-  /// width more.
+  /// Whether the cards of a snapshot form a figure that a lower area would flatten. Islands need
+  /// the width more.
   public static boolean needsHeight(ClusterSnapshot snapshot) {
     return snapshot.nodes().size() > 2 && snapshot.groups().size() < 2;
   }
@@ -51,8 +51,8 @@ public record Arrangement(List<Seat> seats, int notes, double top, double right)
     return of(snapshot, usual, new MergeRoom(top, 0));
   }
 
-  /// Returns the arrangement of the cards in `usual` for a snapshot. Their order
-  /// depends only on the snapshot, and not on where they stand in `usual`.
+  /// Returns the arrangement of the cards in `usual` for a snapshot. Their order depends only on
+  /// the snapshot, and not on where they stand in `usual`.
   public static Arrangement of(ClusterSnapshot snapshot, CardPlan usual, MergeRoom room) {
     var top = room.top();
     var count = snapshot.groups().size();
@@ -134,7 +134,9 @@ public record Arrangement(List<Seat> seats, int notes, double top, double right)
 
   /// Whether two arrangements differ at most in their sizes.
   boolean isLike(Arrangement other) {
-    return seats.equals(other.seats) && (top > 0) == (other.top > 0) && (right > 0) == (other.right > 0);
+    return seats.equals(other.seats)
+        && (top > 0) == (other.top > 0)
+        && (right > 0) == (other.right > 0);
   }
 
   /// Rearranges the cards of `usual`, which fill an area of `width` × `height` pixels.

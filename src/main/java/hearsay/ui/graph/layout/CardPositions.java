@@ -129,7 +129,8 @@ public final class CardPositions {
     var snapshot = now.snapshot();
     layOut(snapshot, origin, text, room);
     var area = camera.area();
-    var routed = router.route(whole, snapshot, room.rest(new Box(0, 0, area.width(), area.height())));
+    var routed =
+        router.route(whole, snapshot, room.rest(new Box(0, 0, area.width(), area.height())));
     animation.moveOrigin(new Point(area.x(), area.y()));
     var animated =
         animation.toward(
@@ -189,8 +190,8 @@ public final class CardPositions {
     return appearance.reducedMotionProperty().get();
   }
 
-  /// Moves a card to a position given in fractions of the graph. On an island or with a merge,
-  /// that leaves its usual place as it is. On the *Inside* stage, cards stay where they are.
+  /// Moves a card to a position given in fractions of the graph. On an island or with a merge, that
+  /// leaves its usual place as it is. On the *Inside* stage, cards stay where they are.
   public void drag(String node, double[] position) {
     if (!isInside()) {
       (arrangement.isUsual() ? positions : arrangedDrags).put(node, position);
@@ -198,7 +199,8 @@ public final class CardPositions {
     }
   }
 
-  private void layOut(ClusterSnapshot snapshot, ClusterSnapshot origin, TextSize text, MergeRoom room) {
+  private void layOut(
+      ClusterSnapshot snapshot, ClusterSnapshot origin, TextSize text, MergeRoom room) {
     var isNew = layOutUsual(snapshot, text);
     var next = Arrangement.of(origin, usual, room);
     if (!next.isLike(arrangement)) {

@@ -25,8 +25,8 @@ import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.geometry.Box;
 import java.util.Optional;
 
-/// Draws a [MergeTable]: a grey row for each side, and the result beneath them. Equal painters
-/// draw the same picture.
+/// Draws a [MergeTable]: a grey row for each side, and the result beneath them. Equal painters draw
+/// the same picture.
 public record MergePainter(MergeTable table, Palette palette) {
   private static final double MAX_SHARE_OF_HEIGHT = 1 / 3.0;
   private static final double MAX_SHARE_OF_WIDTH = 0.38;

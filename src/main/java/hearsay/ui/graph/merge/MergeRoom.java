@@ -40,6 +40,9 @@ public record MergeRoom(double height, double right) {
   /// The part of `area` that is left for the cards.
   public Box rest(Box area) {
     return new Box(
-        area.x(), area.y() + top(), Math.max(1, area.width() - right), Math.max(1, area.height() - top()));
+        area.x(),
+        area.y() + top(),
+        Math.max(1, area.width() - right),
+        Math.max(1, area.height() - top()));
   }
 }

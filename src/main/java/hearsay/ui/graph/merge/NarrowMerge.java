@@ -36,7 +36,7 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
   public double height() {
     return isUsual()
         ? Math.ceil(usualFont() * (new MergeLayout(table).height() + 2 * MergePainter.GAP))
-        : Math.ceil(bands().getLast().box().bottom() + 1);
+        : Math.ceil(bands().getLast().box().bottom() + GAP * font);
   }
 
   /// Draws the table at the top of the stage.

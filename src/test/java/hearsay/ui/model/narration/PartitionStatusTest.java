@@ -17,15 +17,15 @@ class PartitionStatusTest {
   @ParameterizedTest
   @EnumSource(names = {"PN", "VERSIONED"})
   void eachSideShowsARangeUntilItsNodesAgree(Rule rule) {
-    var story = Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1", "n2"), Set.of("n3"));
+    var story = Story.of(rule, "n1", "n2", "n3").partition(Set.of("n1", "n3"), Set.of("n2"));
     var sideB = ", " + LAB.text("verdict.side", "B", 2);
 
-    story.click("n1", 3).click("n3", 2);
+    story.click("n1", 3).click("n2", 2);
     assertThat(PartitionStatus.of(story.snapshot(), Recovery.NONE))
         .isEqualTo(
             LAB.text("verdict.partitioned", LAB.text("verdict.side.range", "A", 0, 3) + sideB));
 
-    story.tell("n1", "n2");
+    story.tell("n1", "n3");
     assertThat(Convergence.of(story.snapshot(), Recovery.NONE).wording().text())
         .isEqualTo(LAB.text("verdict.partitioned", LAB.text("verdict.side", "A", 3) + sideB));
   }
