@@ -17,6 +17,7 @@ import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,6 +66,7 @@ class MergeRoomTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
+  @Tag("long")
   @Sweep.Sample(every = 3)
   void aTableFlattensNoGraphAndCoversNoCardOrBadge(int nodes) {
     var now = GraphWorld.mesh(nodes).snapshot();
