@@ -5,8 +5,8 @@ import java.util.Set;
 
 /// One side of a partition: a strongly connected component of the running nodes.
 ///
-/// @param index the group's number, shown as a letter. Numbers ascend from left to right, and change
-///   only with the members, when a side divides, or by a `split`.
+/// @param index the group's number, shown as a letter. Numbers ascend from left to right, and
+///   change only with the members, when a side divides, or by a `split`.
 /// @param reachableFrom the indices of other groups that can reach this one over one-way links
 public record Group(int index, Set<String> members, Set<Integer> reachableFrom) {
   public Group {

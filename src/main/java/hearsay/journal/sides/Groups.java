@@ -110,8 +110,8 @@ record Groups(
 
   /// Returns the start for [#next] after the cuts of a `split`, whose groups hold every node.
   ///
-  /// The sides get the order and the letters of the groups. But sides that stood before keep
-  /// their order, unless the split lists every side and in another order.
+  /// The sides get the order and the letters of the groups. But sides that stood before keep their
+  /// order, unless the split lists every side and in another order.
   Groups afterSplit(List<Set<String>> split, UsualPlaces usual) {
     var listed = position(split);
     var sorted = seating.seats().stream().sorted(Comparator.comparingInt(listed)).toList();

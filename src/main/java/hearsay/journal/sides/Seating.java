@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
 
 /// The letters and the order of a partition's sides, and how new sides inherit them.
 ///
-/// @param seats from left to right, with ascending indices; a side keeps its seat even while all its
-///   nodes are down
+/// @param seats from left to right, with ascending indices; a side keeps its seat even while all
+///   its nodes are down
 record Seating(List<Seat> seats) {
   static final Seating NONE = new Seating(List.of());
 
@@ -86,8 +86,8 @@ record Seating(List<Seat> seats) {
   }
 
   /// Seats the given sides. Sides that have joined take the seat of the largest. If a side has
-  /// divided, its fragments share its place in the order in which they usually stand. Letters change
-  /// only if there is a new side, and then all are given anew.
+  /// divided, its fragments share its place in the order in which they usually stand. Letters
+  /// change only if there is a new side, and then all are given anew.
   ///
   /// @param shown the index of each node's side until now; if empty, the largest fragment stands
   ///   first

@@ -252,9 +252,10 @@ public record SidesPainter(Palette palette, SidesPicture picture, double smalles
     return Math.clamp(0.14 * card.height(), 2 * SHORE, 12);
   }
 
-  /// Joins each card to the nearest of those before it.
+  /// Joins each card to the nearest of those that are closer to the first card.
   private static List<Segment> bridges(List<Box> cards) {
-    var centers = cards.stream().map(Box::center).toList();
+    Comparator<Point> outwards = Comparator.comparingDouble(cards.getFirst().center()::distance);
+    var centers = cards.stream().map(Box::center).sorted(outwards).toList();
     var bridges = new ArrayList<Segment>();
     for (var i = 1; i < centers.size(); i++) {
       var at = centers.get(i);

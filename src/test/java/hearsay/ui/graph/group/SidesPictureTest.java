@@ -181,7 +181,8 @@ class SidesPictureTest {
     assertThat(Pattern.compile("#\\p{XDigit}{6}").matcher(String.join("", drawn)).results())
         .map(it -> 0xFF000000 | Integer.parseInt(it.group().substring(1), 16))
         .contains(palette.diagramPartition())
-        .isSubsetOf(palette.diagramPartition(), palette.link(), palette.ink(), palette.background());
+        .isSubsetOf(
+            palette.diagramPartition(), palette.link(), palette.ink(), palette.background());
   }
 
   @Test

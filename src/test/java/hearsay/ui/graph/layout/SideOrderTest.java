@@ -85,7 +85,8 @@ class SideOrderTest {
     "topology line; cut n4-n5; cut n1-n2, A n1 | B n2 n3 n4 | C n5",
     "isolate n1; isolate n2; crash n1; restart n1, A n3 n4 n5 | B n2 | C n1"
   })
-  void standingSidesKeepTheirOrderAndTheirLettersUntilOneDivides(String steps, String expected) throws Exception {
+  void standingSidesKeepTheirOrderAndTheirLettersUntilOneDivides(String steps, String expected)
+      throws Exception {
     assertThat(islands(play(steps).journal().latest(), WIDE)).isEqualTo(expected);
   }
 
