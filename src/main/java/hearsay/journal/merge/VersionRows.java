@@ -128,7 +128,7 @@ final class VersionRows {
     var cells = new ArrayList<Cell>();
     byNode.forEach((node, tally) -> {
       var text = merge.before().names().name(node) + " " + NodeNames.signed(tally);
-      cells.add(cell(text, fate, Replicas.colour(node)));
+      cells.add(cell(text, fate, merge.before().colour(node)));
     });
     return List.copyOf(cells);
   }

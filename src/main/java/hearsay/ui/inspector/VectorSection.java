@@ -110,14 +110,14 @@ final class VectorSection {
         !behind.isEmpty()
             ? Row.Highlight.BEHIND
             : changed.isEmpty() ? Row.Highlight.NONE : Row.Highlight.CHANGED;
-    rows.add(row(label, actor, tally, behind.isEmpty() ? changed : behind, highlight));
+    rows.add(row(label, replicas.colour(actor), tally, behind.isEmpty() ? changed : behind, highlight));
   }
 
   /// Returns the row of one entry, in the columns of [SectionColumn#VECTOR].
-  static Row row(String label, ActorId actor, Tally tally, String note, Row.Highlight highlight) {
+  static Row row(String label, int colour, Tally tally, String note, Row.Highlight highlight) {
     var cells =
         List.of(
-            Cell.ofNode(label, replicas.colour(actor)),
+            Cell.ofNode(label, colour),
             Cell.of(InspectorFormat.plus(tally.increments())),
             Cell.quiet(InspectorFormat.minus(tally.decrements())),
             Cell.quiet(note));

@@ -147,7 +147,7 @@ record WholeStateSections(
       var unseen = PnOperations.minus(all.tally(entry.actor()), seen);
       var note = unseen.equals(Tally.ZERO) ? "" : RULE.get("seen.not", NodeNames.signed(unseen));
       var highlight = note.isEmpty() ? Row.Highlight.NONE : Row.Highlight.BEHIND;
-      rows.add(VectorSection.row(entry.label(), entry.actor(), seen, note, highlight));
+      rows.add(VectorSection.row(entry.label(), entry.colour(), seen, note, highlight));
     }
     rows.add(Row.text(RULE.get(rows.isEmpty() ? "seen.none" : "seen.note")));
     return Section.of(RULE.get("seen"), SectionColumn.VECTOR, rows);

@@ -30,13 +30,13 @@ public record NarrowMerge(MergeTable table, Palette palette, double width, doubl
 
   private record Placed(Cell cell, Box box) {}
 
-  /// A row's tinted band with its cells, or the note with its words.
+  /// A row's band with its cells, or the note with its words.
   private record Band(Box box, List<Placed> cells) {}
 
   public double height() {
     return isUsual()
         ? Math.ceil(usualFont() * (new MergeLayout(table).height() + 2 * MergePainter.GAP))
-        : Math.ceil(bands().getLast().box().bottom() + 1);
+        : Math.ceil(bands().getLast().box().bottom() + GAP * font);
   }
 
   /// Draws the table at the top of the stage.

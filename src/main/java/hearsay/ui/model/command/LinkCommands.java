@@ -303,6 +303,13 @@ public final class LinkCommands {
     return present.isEmpty() ? TEXTS.get("links.nothing") : take(sides, new Step.Cut(present));
   }
 
+  /// Islands keep their order, whatever the usual places of their nodes.
+  private static List<String> asSeated(List<String> usual, ClusterSnapshot now) {
+    return now.seats().stream()
+        .flatMap(seat -> usual.stream().filter(seat.nodes()::contains))
+        .toList();
+  }
+
   /// The clusters of a comparison may have different topologies, and so different sides. A split
   /// cannot name an external node.
   private static Optional<Step> asSplit(StepTargets sides, Set<Link> links, List<String> order) {
@@ -310,8 +317,7 @@ public final class LinkCommands {
     var splits =
         sides.all().stream()
             .map(side -> side.journal().latest())
-            .map(now -> Partitions.asSplit(cut, now).filter(_ -> !now.hasSeenExternal()))
-            .map(split -> split.map(it -> it.inOrderOf(order).step()))
+            .map(now -> Partitions.asSplit(cut, now).filter(_ -> !now.hasSeenExternal()).map(it -> it.inOrderOf(asSeated(order, now)).step()))
             .distinct()
             .toList();
     return splits.size() == 1 ? splits.getFirst() : Optional.empty();

@@ -57,6 +57,18 @@ class ClickedStepsTest {
   }
 
   @Test
+  void dragDuringAPartitionKeepsTheIslandsInTheirOrder() {
+    var right = new Position(1, 0);
+    user.model.partitions().setPositionSource(() -> Map.of("n4", right));
+    dragAcross("n1-n4", "n2-n4", "n3-n4");
+    user.model.partitions().setPositionSource(() -> Map.of("n1", right, "n2", right, "n3", right));
+
+    dragAcross("n1-n2", "n1-n3");
+
+    assertThat(user.taken()).last().asString().endsWith("| n4");
+  }
+
+  @Test
   void dragIsASplitOnlyIfThatCutsTheSameLinks() {
     dragAcross("n1-n2", "n1-n3");
     dragAcross("n1-n4", "n2-n3");
