@@ -2,7 +2,10 @@ package hearsay.ui.graph;
 
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.spread.NewsPath;
 import hearsay.ui.graph.card.CardPopover;
 import hearsay.ui.graph.flight.FlightTable;
 import hearsay.ui.graph.flight.MessageEffect;
@@ -13,8 +16,6 @@ import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.CallArrow;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
-import hearsay.ui.graph.model.Trail;
-import hearsay.ui.graph.model.Trails;
 import hearsay.ui.model.command.OperationCommands;
 import hearsay.ui.model.history.Playback;
 import hearsay.ui.model.history.Timeline;
@@ -24,10 +25,11 @@ import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// What stands out among the links. On request, that is the broadcast tree of the node whose +
-/// button is hovered, or else of the last updated node. A crowd shows its [Trail] and the links of
-/// one node, and gossip in rounds shows its calls.
+/// button is hovered, or else of the last updated node. A crowd shows the links of one node and the
+/// [NewsPath] to it, and gossip in rounds shows its calls.
 final class BroadcastTreeDisplay {
   /// The minimum time between redraws of a large cluster's broadcast tree, which is slow to draw
   /// and changes often. Above [#LINES_PER_INTERVAL] links, the interval grows with the link count.
@@ -44,13 +46,14 @@ final class BroadcastTreeDisplay {
 
   private final ShownPresentation presentation;
   private BroadcastPaths paths = BroadcastPaths.NONE;
-  private final Trails trails = new Trails();
-  private Trail trail = Trail.NONE;
 
   /// The node whose links stand out of a crowd; empty if there is none.
   private String singledOut = "";
 
-  private boolean isMergeShown;
+  /// The [NewsPath] to that node; null if it has not been read.
+  private @Nullable List<Link> newsPath;
+
+  private boolean isNewsPathStale;
   private long updatedAtNanos;
   private boolean isStale;
 
@@ -83,10 +86,9 @@ final class BroadcastTreeDisplay {
     return presentation.hides(Concealed.STATE) ? List.of() : CallArrow.of(snapshot);
   }
 
-  /// Whether the [Trail] is drawn, because the links alone do not show how an update spread.
-  boolean hasTrail(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
-    return (plan.metrics().size() == CardSize.TINY || drawn.isCrowded())
-        && !isMergeShown
+  /// Whether each message has a line from its sender, because the links do not show its way.
+  boolean showsSenders(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
+    return isCrowd(drawn, plan)
         && !plan.metrics().isOpened()
         && !snapshot.rounds().isOn()
         && !snapshot.isTraced()
@@ -94,36 +96,43 @@ final class BroadcastTreeDisplay {
         && !presentation.hides(Concealed.STATE);
   }
 
-  /// The table of a merge takes the place of the trail.
-  void setMergeShown(boolean isShown) {
-    isMergeShown = isShown;
-  }
-
-  /// Reads the trail up to a moment, and returns whether it has changed.
-  boolean followTrail(ClusterSnapshot snapshot, LinkFrame drawn, CardPlan plan) {
-    var before = trail;
-    trail =
-        hasTrail(snapshot, drawn, plan)
-            ? trails.at(timeline.journal(), snapshot.position())
-            : Trail.NONE;
-    boolean hasChanged = !trail.equals(before);
-    isStale |= hasChanged && drawn.isThinned(); // its links can be clicked
-    return hasChanged;
-  }
-
-  Trail trail() {
-    return trail;
+  private static boolean isCrowd(LinkFrame drawn, CardPlan plan) {
+    return plan.metrics().size() == CardSize.TINY || drawn.isCrowded();
   }
 
   /// Chooses the node whose links stand out, and returns whether that is another than before.
-  boolean singleOut(String pointed, LinkFrame drawn) {
+  boolean singleOut(String pointed, LinkFrame drawn, CardPlan plan) {
     var before = singledOut;
     var wanted = pointed.isEmpty() ? selectionState.selectedNodeProperty().get() : pointed;
-    singledOut = drawn.isCrowded() ? wanted : "";
-    return !singledOut.equals(before);
+    singledOut = isCrowd(drawn, plan) ? wanted : "";
+    if (singledOut.equals(before)) {
+      return false;
+    }
+    newsPath = null;
+    return true;
+  }
+
+  /// The path by which the node that is singled out heard its latest news, as of the last
+  /// [#update].
+  List<Link> newsPath() {
+    return newsPath == null ? List.of() : newsPath;
+  }
+
+  private void readNewsPath(ClusterSnapshot now) {
+    var hasNews =
+        now.node(singledOut).filter(it -> !it.isDown() && it.state().hasUpdate()).isPresent();
+    if (!hasNews || now.isTraced() || presentation.hides(Concealed.STATE)) {
+      newsPath = null;
+    } else if (newsPath == null || isNewsPathStale) {
+      newsPath = NewsPath.to(singledOut, timeline.journal(), now.position());
+    }
+    isNewsPathStale = false;
   }
 
   boolean needsRedraw(ShownMoment now, LinkFrame drawn) {
+    var node = now.snapshot().nodes().get(singledOut);
+    isNewsPathStale |= now.isJump() || !isAlike(node, now.before().nodes().get(singledOut));
+    isStale |= isNewsPathStale;
     // A crowd opens many sockets, which mostly do not decide which links are drawn.
     var isFixed =
         drawn.isThinned()
@@ -138,6 +147,12 @@ final class BroadcastTreeDisplay {
             / LINES_PER_INTERVAL;
     var isDue = Math.abs(now.wallNanos() - updatedAtNanos) >= intervalNanos;
     return now.isJump() || (isStale && (!drawn.isThinned() || isDue));
+  }
+
+  private static boolean isAlike(@Nullable NodeSnapshot one, @Nullable NodeSnapshot other) {
+    return one == null || other == null
+        ? one == null && other == null
+        : one.isDown() == other.isDown() && one.state().equals(other.state());
   }
 
   private boolean changesTree(JournalEntry entry) {
@@ -156,10 +171,11 @@ final class BroadcastTreeDisplay {
             : "";
     var root = hovered.isEmpty() ? latestOrigin(now) : hovered;
     paths = isShown(now.snapshot()) ? BroadcastPaths.of(now.snapshot(), root) : BroadcastPaths.NONE;
+    readNewsPath(now.snapshot());
     isStale = false;
     updatedAtNanos = now.wallNanos();
     return new LinkFrames.Emphasis(
-        singledOut, paths, !hovered.isEmpty(), presentation.hides(Concealed.SETUP), trail);
+        singledOut, paths, !hovered.isEmpty(), presentation.hides(Concealed.SETUP), newsPath());
   }
 
   boolean isShown(ClusterSnapshot snapshot) {

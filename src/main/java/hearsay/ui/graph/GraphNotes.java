@@ -2,6 +2,7 @@ package hearsay.ui.graph;
 
 import hearsay.base.text.Texts;
 import hearsay.journal.Journal;
+import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Settling;
 import hearsay.ui.control.LocalizedBindings;
@@ -15,11 +16,11 @@ import hearsay.ui.graph.legend.SeenSymbols;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.Highlights;
-import hearsay.ui.graph.model.Trail;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.presentation.Concealed;
 import hearsay.ui.model.presentation.Presentation;
 import hearsay.ui.model.pulse.ShownMessages;
+import java.util.List;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -92,20 +93,27 @@ final class GraphNotes extends HBox {
             () -> legend.show(seen.drawn(now, journal, shown), now, isSetupHidden));
   }
 
-  /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root.
+  /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root or
+  /// the ends of the path to a node.
   void showCounts(
       LinkFrame links,
       BroadcastPaths paths,
-      Trail trail,
+      List<Link> newsPath,
       FlightTable flights,
       boolean isTreeShown,
       ClusterSnapshot now) {
     var names = now.names();
     // The legend of gossip in rounds needs the whole line.
     boolean tellsOfIdle = links.hidesIdle() && !now.rounds().isOn();
-    hasNote = isTreeShown || tellsOfIdle || flights.omitted() > 0;
+    hasNote = !newsPath.isEmpty() || isTreeShown || tellsOfIdle || flights.omitted() > 0;
     chooseContent();
     if (!hasNote) {
+      return;
+    }
+    if (!newsPath.isEmpty()) {
+      var first = names.name(newsPath.getFirst().from());
+      var last = names.name(newsPath.getLast().to());
+      linkCount.setText(TREE.get("links.path", last, first));
       return;
     }
     if (!links.isThinned()) {
@@ -123,8 +131,7 @@ final class GraphNotes extends HBox {
     } else if (paths.isTree()) {
       linkCount.setText(TEXTS.get("links.tree", drawn, links.count(), names.name(paths.origin())));
     } else {
-      linkCount.setText(
-          TREE.get(trail.hops().isEmpty() ? "links.idle" : "links.trail", links.count()));
+      linkCount.setText(TREE.get("links.idle", links.count()));
     }
   }
 

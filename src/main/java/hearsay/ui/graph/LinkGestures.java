@@ -24,6 +24,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import javafx.beans.property.ReadOnlyStringProperty;
+import javafx.beans.property.ReadOnlyStringWrapper;
+import javafx.beans.value.ObservableValue;
 import javafx.scene.Cursor;
 import javafx.scene.Node;
 import javafx.scene.control.ContextMenu;
@@ -74,6 +77,8 @@ final class LinkGestures {
   private final HitTester hitTester;
   private final ViewportGestures viewportGestures;
   private final LastLinkClick lastClick = new LastLinkClick();
+  private final ObservableValue<String> pointedCard;
+  private final ReadOnlyStringWrapper pointed = new ReadOnlyStringWrapper("");
   private @Nullable Point pressed;
 
   /// The link that was under the mouse when the button was pressed, leaving its nearer end.
@@ -102,6 +107,7 @@ final class LinkGestures {
       GesturePane feedback,
       AnswerPane answers,
       HitTester hitTester,
+      ObservableValue<String> pointedCard,
       ViewportGestures viewportGestures) {
     this.names = names;
     this.links = links;
@@ -113,6 +119,8 @@ final class LinkGestures {
     this.answers = answers;
     this.hitTester = hitTester;
     this.viewportGestures = viewportGestures;
+    this.pointedCard = pointedCard;
+    pointedCard.subscribe(card -> pointed.set(card.isEmpty() ? pointed.get() : card));
     // A filter, because cards consume their mouse events.
     surface.addEventFilter(MouseEvent.MOUSE_MOVED, this::moved);
     // A card may move under a stationary mouse.
@@ -122,6 +130,7 @@ final class LinkGestures {
         any -> {
           lastClick.forget();
           leave();
+          pointed.set("");
         });
     surface.addEventHandler(MouseEvent.MOUSE_PRESSED, this::press);
     surface.addEventHandler(MouseEvent.MOUSE_DRAGGED, this::drag);
@@ -136,6 +145,12 @@ final class LinkGestures {
 
   private static Point onScreen(MouseEvent event) {
     return new Point(event.getScreenX(), event.getScreenY());
+  }
+
+  /// The node under the pointer; empty if there is none. It stays while the pointer follows one of
+  /// its links, which a crowd would otherwise hide before it could be clicked.
+  ReadOnlyStringProperty pointedProperty() {
+    return pointed.getReadOnlyProperty();
   }
 
   /// See [LastLinkClick#shield].
@@ -167,6 +182,7 @@ final class LinkGestures {
       if (hovering != null) {
         leave();
       }
+      pointed.set(pointedCard.getValue());
     }
   }
 
@@ -220,8 +236,11 @@ final class LinkGestures {
           isLinkAskedFor() ? NodeNames.undirected(line.pair()) : names.get().in(onCut(line, link));
     }
     surface.setCursor(text.isEmpty() ? viewportGestures.cursor() : Cursor.HAND);
-    feedback.showHover(line);
+    feedback.showHover(line, LinkHits.revealed(hitTester.links(), mouse));
     feedback.showTooltip(hasMoved || feedback.hasTooltip() ? text : "", mouse);
+    if (link == null || !(link.from().equals(pointed.get()) || link.to().equals(pointed.get()))) {
+      pointed.set(pointedCard.getValue());
+    }
   }
 
   private boolean heals(Point mouse) {

@@ -8,13 +8,13 @@ import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.graph.discovery.Registrations;
 import hearsay.ui.graph.flight.GraphPainter;
+import hearsay.ui.graph.flight.HighlightPainter;
 import hearsay.ui.graph.group.SidesPainter;
 import hearsay.ui.graph.group.SidesPicture;
 import hearsay.ui.graph.link.CallPainter;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkFrames;
 import hearsay.ui.graph.link.LinkPainter;
-import hearsay.ui.graph.link.TrailPainter;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// The static layer behind the messages: the sides of a partition, links, the paths of updates, the
 /// calls of a gossip round, and a newcomer's line to the discovery server. JavaFX thread only.
 final class LinkLayer {
+  /// The opacity of a round's calls while the path to a node is shown.
+  private static final double BEHIND_PATH = 0.3;
+
   private final PixelLayer pixels;
-  private final PixelLayer top;
   private final BroadcastTreeDisplay treeDisplay;
   private CardPlan plan = CardPlan.EMPTY;
   private Set<Link> pairs = Set.of();
@@ -36,10 +38,8 @@ final class LinkLayer {
 
   private record PendingRedraw(ClusterSnapshot snapshot, LinkFrames.Emphasis emphasis) {}
 
-  /// @param top the layer above the cards
-  LinkLayer(PixelLayer pixels, PixelLayer top, BroadcastTreeDisplay treeDisplay) {
+  LinkLayer(PixelLayer pixels, BroadcastTreeDisplay treeDisplay) {
     this.pixels = pixels;
-    this.top = top;
     this.treeDisplay = treeDisplay;
   }
 
@@ -98,7 +98,6 @@ final class LinkLayer {
         prepared == null
             ? frame(new PendingRedraw(now.snapshot(), treeDisplay.update(now)))
             : prepared;
-    treeDisplay.followTrail(now.snapshot(), frame, plan);
     invalidate();
   }
 
@@ -114,17 +113,17 @@ final class LinkLayer {
     // Hundreds of wide links would hide the nodes.
     var isWide = isProjector && !frame.isThinned();
     var painter = new LinkPainter(palette, GraphPainter.linkEm(plan.metrics()), isWide);
-    var trail = new TrailPainter(palette, plan, treeDisplay.trail());
-    top.drawBase(trail.key(), trail::paintAboveCards);
+    var path = treeDisplay.newsPath();
     pixels.drawBase(
-        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge, registrations, trail),
+        List.of(frame.drawn(), isWide, palette, plan, arrows, sides, merge, registrations, path),
         surface -> {
           new SidesPainter(palette, sides).paint(surface);
           merge.paint(surface);
           painter.paintLines(surface, frame, now.snapshot().names());
-          trail.paintHops(surface);
           registrations.paint(surface, palette);
-          calls.paint(surface, now.snapshot().names());
+          surface.faded(
+              path.isEmpty() ? 1 : BEHIND_PATH, () -> calls.paint(surface, now.snapshot().names()));
+          new HighlightPainter(palette, plan).paintPath(surface, path);
           painter.paintMarks(surface, frame, plan.boxes().values());
         });
   }

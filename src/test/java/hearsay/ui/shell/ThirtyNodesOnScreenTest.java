@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
+import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
+import hearsay.journal.spread.NewsPath;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.GraphView;
+import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.stream.IntStream;
 import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,17 +86,33 @@ class ThirtyNodesOnScreenTest {
   }
 
   @Test
-  void anUpdateLeavesATrailInItsColourUntilTheNextStep() {
-    int colour = Palette.of(false).node(2);
-    assertThat(lab.onFx(() -> pixelsOf(colour))).isZero();
-
+  void anUpdateLeavesNoLineButPointingShowsItsPathWhoseLastLinkCanBeCut() {
     lab.run(() -> lab.viewModel().operations().operate("n3", 1));
     untilAllShow("1", "v1");
-    lab.until(() -> graph().links().lines().size() == NODES.size() - 1 && pixelsOf(colour) > 500);
+    assertThat(lab.onFx(() -> graph().links().lines())).isEmpty();
+    int colour = Palette.of(false).accent();
+    long before = lab.onFx(() -> pixelsOf(colour));
+    var journal = lab.viewModel().timeline().journal();
+    var path = NewsPath.to("n7", journal, journal.end());
 
-    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-    untilAllShow("2", "v2");
-    lab.until(() -> pixelsOf(colour) == 0);
+    lab.robot().moveTo(lab.center("n7"));
+
+    lab.until(() -> pixelsOf(colour) > before + 500);
+    assertThat(path.getFirst().from()).isEqualTo("n3");
+    assertThat(lab.text("#links-shown")).contains("n7", "n3");
+
+    var last = path.getLast();
+    lab.click(lab.onFx(() -> besideReceiver(last)));
+
+    lab.until(() -> graph().links().line(last).filter(LinkLine::isSevered).isPresent());
+  }
+
+  /// A point of the screen that is on a link, just outside its receiver's card.
+  private Point2D besideReceiver(Link link) {
+    var line = graph().links().line(link).orElseThrow();
+    var route = line.pair().equals(link) ? line.route().reversed() : line.route();
+    var at = route.at(8 / route.length());
+    return graph().localToScreen(at.x(), at.y());
   }
 
   @Test

@@ -11,6 +11,8 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import javafx.scene.Group;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Pane;
 import javafx.scene.shape.Polyline;
@@ -26,6 +28,8 @@ public final class GesturePane extends Pane {
   private static final double MAX_OPAQUE_CROSSED = 300;
 
   private final Polyline hovered = Styles.styled(new Polyline(), "hovered-link");
+  private final Group revealed = new Group();
+  private final Group behindLinks = new Group(hovered, revealed);
   private final Pane crossed = new Pane();
   private final Polyline knife = Styles.styled(new Polyline(), "knife");
   private final Label tip = Styles.styled(new Label(), "tip");
@@ -37,8 +41,8 @@ public final class GesturePane extends Pane {
     tip.setId("graph-tip");
     crossed.setMouseTransparent(true);
     crossed.setManaged(false);
-    hovered.setMouseTransparent(true);
-    hovered.setManaged(false);
+    behindLinks.setMouseTransparent(true);
+    behindLinks.setManaged(false);
     getChildren().addAll(knife, tip);
     clear();
   }
@@ -57,11 +61,13 @@ public final class GesturePane extends Pane {
     hovered.setVisible(hovered.equals(shape));
     knife.setVisible(knife.equals(shape));
     crossed.getChildren().clear();
+    revealed.getChildren().clear();
   }
 
-  /// The highlight of the hovered link. It lies behind the link, its mark and its messages.
-  public Shape hovered() {
-    return hovered;
+  /// The highlight of the hovered link, and the hidden cuts near the pointer. They lie behind the
+  /// links, their marks and their messages.
+  public Node hovered() {
+    return behindLinks;
   }
 
   /// The layer that previews the links to be cut. It lies behind the cards to keep names readable.
@@ -69,11 +75,16 @@ public final class GesturePane extends Pane {
     return crossed;
   }
 
-  /// Highlights a link, and leaves the tooltip as it is.
-  public void showHover(@Nullable LinkLine line) {
+  /// Highlights a link, draws hidden cuts, and leaves the tooltip as it is.
+  public void showHover(@Nullable LinkLine line, List<LinkLine> cuts) {
     showOnly(line == null ? null : hovered);
     if (line != null) {
       place(hovered, line.route());
+    }
+    for (var cut : cuts) {
+      var shape = Styles.styled(new Polyline(), "revealed-cut");
+      place(shape, cut.route());
+      revealed.getChildren().add(shape);
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /// The drawable state of all links. The link layer is repainted only when this state changes.
 ///
-/// @param lines the links to draw
+/// @param lines the links that are drawn, or appear when the pointer is near
 /// @param pairs the complete set of links if `lines` omits some; otherwise empty
 /// @param gap the cut links between the sides of a partition, whether they are drawn or not
 /// @param marks the bounds of the round mark on each cut link that has one
@@ -24,7 +24,7 @@ public record LinkFrame(
   public static final int MAX_STRONG = 150;
 
   /// Idle links recede if there are more than this for each card. A mesh of six has as many.
-  private static final double MAX_PER_CARD = 2.5;
+  static final double MAX_PER_CARD = 2.5;
 
   /// If more links than this cross the gaps between islands, one-way cuts are faint too.
   static final int MAX_PLAIN_IN_GAP = 12;
@@ -74,8 +74,12 @@ public record LinkFrame(
     return lines.stream().filter(line -> line.pair().equals(pair)).findFirst();
   }
 
-  /// Whether a link is drawn faint, because the picture of the sides shows that it is cut.
+  /// Whether a link is faint or hidden, because the picture of the sides shows that it is cut.
   public boolean isFaintCut(LinkLine line) {
+    return isFaintCut(line, gap);
+  }
+
+  static boolean isFaintCut(LinkLine line, Set<Link> gap) {
     return gap.contains(line.pair()) && (line.isSevered() || gap.size() > MAX_PLAIN_IN_GAP);
   }
 

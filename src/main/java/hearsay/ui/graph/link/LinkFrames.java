@@ -11,7 +11,6 @@ import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.graph.model.Island;
 import hearsay.ui.graph.model.LinkWeight;
-import hearsay.ui.graph.model.Trail;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,7 +20,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /// A factory that builds a [LinkFrame] from a snapshot.
 public final class LinkFrames {
@@ -41,14 +39,19 @@ public final class LinkFrames {
   ///
   /// @param selected the node whose links are emphasised; empty for none
   /// @param isPreview whether the broadcast tree previews an update that has not been made yet
+  /// @param newsPath the links on which the selected node heard its latest news
   public record Emphasis(
-      String selected, BroadcastPaths paths, boolean isPreview, boolean hidesFaults, Trail trail) {
+      String selected,
+      BroadcastPaths paths,
+      boolean isPreview,
+      boolean hidesFaults,
+      List<Link> newsPath) {
     boolean selects(Link pair) {
       return pair.from().equals(selected) || pair.to().equals(selected);
     }
 
     public static final Emphasis NONE =
-        new Emphasis("", BroadcastPaths.NONE, false, false, Trail.NONE);
+        new Emphasis("", BroadcastPaths.NONE, false, false, List.of());
   }
 
   /// The pairs of cards that are linked in at least one direction.
@@ -84,15 +87,21 @@ public final class LinkFrames {
     var drawn = isThinned ? worthDrawing(snapshot, plan, emphasis) : new HashSet<>(pairs);
     drawn.removeIf(pair -> gap.contains(pair) && !emphasis.paths().isTreeEdge(pair));
     drawn.addAll(sample);
+    var isClean = !gap.isEmpty() && gap.size() == crossing.size();
+    var bridges = isClean ? Set.<Link>of() : Bridges.of(snapshot, pairs, plan);
+    drawn.addAll(bridges);
     var lines = new ArrayList<LinkLine>();
     for (var pair : drawn) {
       var route = plan.route(pair);
       if (route != null) {
-        var idle =
-            !isThinned
-                ? null
-                : isShape(snapshot) || sample.contains(pair) ? LinkWeight.FAINT : LinkWeight.TRAIL;
-        lines.add(line(snapshot, plan.collapsed(), pair, route, emphasis, idle));
+        var line = line(snapshot, plan.collapsed(), pair, route, emphasis, isThinned);
+        var isHidden = !plan.islands().isEmpty() && LinkFrame.isFaintCut(line, gap);
+        if (isHidden && !emphasis.paths().isTreeEdge(pair)) {
+          line = line.with(LinkWeight.HIDDEN);
+        } else if (bridges.contains(pair) && line.weight() != LinkWeight.NEXT) {
+          line = line.with(LinkWeight.BRIDGE);
+        }
+        lines.add(line);
       }
     }
     lines.sort(BY_NAMES);
@@ -114,7 +123,7 @@ public final class LinkFrames {
             .collect(Collectors.toSet());
   }
 
-  private static boolean isSevered(ClusterSnapshot snapshot, Link link) {
+  static boolean isSevered(ClusterSnapshot snapshot, Link link) {
     return faults(snapshot, link).isSevered();
   }
 
@@ -125,7 +134,7 @@ public final class LinkFrames {
         == 0;
   }
 
-  /// Returns the links of a large cluster that are cut, have carried an update, or are emphasised.
+  /// Returns the links of a large cluster that are cut or emphasised.
   private static Set<Link> worthDrawing(
       ClusterSnapshot snapshot, CardPlan plan, Emphasis emphasis) {
     // A mesh's links say nothing, and would drown the calls of a round.
@@ -143,9 +152,9 @@ public final class LinkFrames {
         drawn.add(pair(link, plan));
       }
     }
-    emphasis.trail().hops().stream()
-        .filter(hop -> snapshot.links().containsKey(hop.link()))
-        .forEach(hop -> drawn.add(plan.collapsed().drawn(hop.link()).undirected()));
+    emphasis.newsPath().stream()
+        .filter(snapshot.links()::containsKey)
+        .forEach(link -> drawn.add(plan.collapsed().drawn(link).undirected()));
     return drawn;
   }
 
@@ -153,22 +162,20 @@ public final class LinkFrames {
     return snapshot.links().size() <= 2 * MAX_SHAPE_LINKS * snapshot.nodes().size();
   }
 
-  /// @param idle the weight of the link in a crowd, unless it is emphasised; null if there is no
-  ///   crowd
   private static LinkLine line(
       ClusterSnapshot snapshot,
       CollapsedNodes collapsed,
       Link pair,
       Route route,
       Emphasis emphasis,
-      @Nullable LinkWeight idle) {
+      boolean isThinned) {
     var forward = state(snapshot, collapsed, pair);
     var backward = state(snapshot, collapsed, pair.reversed());
     var isCut = forward == LinkState.SEVERED || backward == LinkState.SEVERED;
     var weight =
-        (isCut && !emphasis.paths().isTreeEdge(pair)) || idle == null
+        (isCut && !emphasis.paths().isTreeEdge(pair)) || !isThinned
             ? weight(pair, emphasis, isCut)
-            : thinned(pair, emphasis, idle);
+            : thinned(pair, emphasis);
     return new LinkLine(
         pair,
         route,
@@ -204,9 +211,9 @@ public final class LinkFrames {
     return isAny;
   }
 
-  private static LinkWeight thinned(Link pair, Emphasis emphasis, LinkWeight idle) {
+  private static LinkWeight thinned(Link pair, Emphasis emphasis) {
     if (!emphasis.paths().isTreeEdge(pair)) {
-      return emphasis.selects(pair) ? LinkWeight.SELECTED : idle;
+      return emphasis.selects(pair) ? LinkWeight.SELECTED : LinkWeight.FAINT;
     }
     var weight = emphasis.paths().weight(pair, emphasis.isPreview());
     return weight == LinkWeight.NEXT ? weight : LinkWeight.TREE;

@@ -9,6 +9,7 @@ import hearsay.ui.graph.model.CollapsedNodes;
 import hearsay.ui.model.narration.FirstHints;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -20,6 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class LinkHits {
   /// The hit distance on either side of a link, in pixels.
   static final double HIT_DISTANCE = 12;
+
+  /// The distance from the pointer within which hidden cuts appear, in pixels.
+  private static final double REVEAL_DISTANCE = 48;
+
+  private static final int MAX_REVEALED = 6;
 
   private static final double LONG_STROKE_CARDS = 1.5;
   private static final double BEYOND_GRAPH_PIXELS = 1e6;
@@ -34,6 +40,15 @@ public final class LinkHits {
         .filter(line -> isOnMark(frame.marks().get(line.pair()), point))
         .reduce((_, later) -> later)
         .or(() -> nearest(frame, point));
+  }
+
+  /// The hidden cuts that appear while the pointer is at a point, the nearest first.
+  public static List<LinkLine> revealed(LinkFrame frame, Point point) {
+    return links(frame)
+        .filter(line -> line.isHidden() && line.route().distance(point) <= REVEAL_DISTANCE)
+        .sorted(Comparator.comparingDouble(line -> line.route().distance(point)))
+        .limit(MAX_REVEALED)
+        .toList();
   }
 
   private static boolean isOnMark(@Nullable Box mark, Point point) {

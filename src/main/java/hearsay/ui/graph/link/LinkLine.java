@@ -19,6 +19,14 @@ public record LinkLine(
     LinkDegradation degradation,
     boolean isEncrypted) {
 
+  LinkLine with(LinkWeight other) {
+    return new LinkLine(pair, route, forward, backward, other, degradation, isEncrypted);
+  }
+
+  boolean isHidden() {
+    return weight == LinkWeight.HIDDEN;
+  }
+
   boolean isStrong() {
     return weight.compareTo(LinkWeight.FAINT) > 0;
   }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The painter of links. An open link is solid, with a padlock if encrypted. A cut link is dashed,
 /// and has a gap with a round mark. A one-way cut is a parallel dashed line that ends in a bar. A
-/// link to a crashed node is dotted. A cut link between two islands is faint, and has no mark.
+/// link to a crashed node is dotted. A cut link between two sides has no mark: it is faint, or left
+/// out if a crack between their islands stands for it.
 public final class LinkPainter {
   private static final Texts TEXTS = Texts.of(LinkPainter.class);
 
@@ -46,6 +47,9 @@ public final class LinkPainter {
   private static final double BAND_OPACITY = 0.55;
   private static final double BAND_FACTOR = 2.6;
 
+  /// The least width of a bridge, in pixels.
+  private static final double BRIDGE_WIDTH = 4;
+
   private static final double DASH = 6;
   private static final double DASH_GAP = 6;
 
@@ -58,7 +62,7 @@ public final class LinkPainter {
   /// The gap between a link and the parallel line that shows a one-way fault, in `thickness` units.
   private static final double LANE = 3.4;
 
-  /// The total opacity shared among the cut links between islands, and the most that one gets.
+  /// The total opacity shared among the cut links between sides, and the most that one gets.
   private static final double GAP_OPACITY_BUDGET = 14;
 
   private static final double MAX_GAP_OPACITY = 0.6;
@@ -95,7 +99,7 @@ public final class LinkPainter {
   /// Paints the links without their labels and marks.
   public void paintLines(Surface surface, LinkFrame frame, ProcessNames names) {
     var shown = frame.lines().stream().filter(line -> !frame.isFaintCut(line)).toList();
-    paintFaintCuts(surface, frame, names, frame.lines().size() - shown.size());
+    paintFaintCuts(surface, frame, names);
     var length =
         shown.stream().mapToDouble(line -> line.route().length()).average().orElse(SHORT_LINK);
     var clear = Math.clamp(SHORT_LINK / Math.max(1, length), 1, MAX_SHORT_BOOST);
@@ -121,18 +125,21 @@ public final class LinkPainter {
         .forEach(line -> line.route().draw(surface, 1.25 * thickness, tree));
     shown.stream()
         .filter(line -> line.isStrong() && !(areCutsMany && line.isCut()))
+        .sorted(Comparator.comparing(line -> line.weight() == LinkWeight.BRIDGE))
         .forEach(line ->
             surface.named(
                 () -> names.in(name(line)), () -> line(surface, line, idle, tree, frame)));
   }
 
-  private void paintFaintCuts(Surface surface, LinkFrame frame, ProcessNames names, int count) {
+  private void paintFaintCuts(Surface surface, LinkFrame frame, ProcessNames names) {
+    var cuts = frame.lines().stream().filter(it -> frame.isFaintCut(it) && !it.isHidden()).toList();
+    int count = cuts.size();
     var opacity = Math.clamp(GAP_OPACITY_BUDGET / Math.max(1, count), 0.1, MAX_GAP_OPACITY);
     var colour = Argb.faded(palette.cut(), opacity);
-    for (var line : frame.lines()) {
-      if (frame.isFaintCut(line) && count > LinkFrame.MAX_DETAILED_CUTS) {
+    for (var line : cuts) {
+      if (count > LinkFrame.MAX_DETAILED_CUTS) {
         line.route().draw(surface, 1, colour);
-      } else if (frame.isFaintCut(line)) {
+      } else {
         surface.named(
             () -> names.in(name(line)),
             () -> line.route().dashes(surface, thin * thickness, DASH / 2, DASH_GAP, colour));
@@ -230,7 +237,7 @@ public final class LinkPainter {
       return;
     }
     switch (line.weight()) {
-      case FAINT, TRAIL -> {}
+      case HIDDEN, FAINT -> {}
       case LAZY, EAGER ->
           strokes.draw(
               line.route(),
@@ -241,11 +248,21 @@ public final class LinkPainter {
           strokes.draw(line.route(), thin, Argb.faded(palette.link(), BACKDROP_OPACITY));
       case BAND ->
           strokes.draw(line.route(), BAND_FACTOR, Argb.faded(palette.link(), BAND_OPACITY));
+      case BRIDGE -> bridge(surface, strokes, line.route());
       case TREE -> strokes.draw(line.route(), treeFactor, tree);
       case NEXT -> strokes.draw(line.route(), treeFactor, palette.ink());
     }
     if (line.isEncrypted()) {
       padlock(surface, line.route());
+    }
+  }
+
+  /// The knobs tell the ends of a bridge from the cards that it only passes.
+  private void bridge(Surface surface, LinkStrokes strokes, Route route) {
+    var width = Math.max(BRIDGE_WIDTH, thickness);
+    strokes.draw(route, width / thickness, palette.ink());
+    for (var end : List.of(route.start(), route.end())) {
+      surface.disc(end.x(), end.y(), 2.2 * width, palette.ink());
     }
   }
 

@@ -49,7 +49,7 @@ class HaloTest {
 
   private static int pixelAboveCard(MessageEffect halo, boolean isStill, long nanos) {
     var surface = new PixelSurface(300, 100, 1);
-    var dots = new MessagePainter(PALETTE, 16, isStill);
+    var dots = new MessagePainter(PALETTE, 16);
     new EffectPainter(PALETTE, dots.radius(), PLAN.metrics(), isStill)
         .paint(surface, halo.isOver(nanos) ? List.of() : List.of(halo), PLAN, nanos);
     return surface.pixels()[18 * 300 + 60];

@@ -60,11 +60,11 @@ class MessageBadgeTest {
   }
 
   @Test
-  void drawsDotsInALargeCluster() {
+  void drawsArrowheadsInALargeCluster() {
     var large = GraphWorld.mesh(30).click("n1");
     large.send("n1", "n2", HOP);
 
-    assertThat(svg(flights(large))).contains("<circle").doesNotContain("<text");
+    assertThat(svg(flights(large))).contains("<path").doesNotContain("<text");
   }
 
   @Test
@@ -97,7 +97,7 @@ class MessageBadgeTest {
       pictures.add(svg(FlightTable.of(now, Flights.landings(now), view)));
     }
 
-    assertThat(pictures).singleElement().asString().contains("<circle");
+    assertThat(pictures).singleElement().asString().contains("<path");
   }
 
   private static FlightTable flights(GraphWorld world) {

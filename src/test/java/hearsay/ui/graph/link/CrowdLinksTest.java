@@ -12,7 +12,6 @@ import hearsay.ui.graph.Splits;
 import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.model.BroadcastPaths;
 import hearsay.ui.graph.model.LinkWeight;
-import hearsay.ui.graph.model.Trail;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,18 +39,18 @@ class CrowdLinksTest {
 
   @Test
   void aLargeGridKeepsItsLinksButALargeMeshDoesNot() {
-    var grid = frame(GraphWorld.of(Topology.GRID, 100), "", Trail.NONE);
+    var grid = frame(GraphWorld.of(Topology.GRID, 100), "", List.of());
 
     assertThat(grid.lines()).hasSize(180).allMatch(it -> it.weight() == LinkWeight.FAINT);
     assertThat(grid.hidesIdle()).isFalse();
-    assertThat(frame(GraphWorld.mesh(20).openAll(), "", Trail.NONE).lines()).isEmpty();
+    assertThat(frame(GraphWorld.mesh(20).openAll(), "", List.of()).lines()).isEmpty();
   }
 
   @Test
-  void aLinkThatHasCarriedNewsCanBeClicked() {
+  void aLinkOnThePathOfTheNewsCanBeClicked() {
     var world = GraphWorld.mesh(20);
     var link = new Link("n9", "n2");
-    var frame = frame(world, "", new Trail(List.of(), List.of(new Trail.Hop(link, 1, 0))));
+    var frame = frame(world, "", List.of(link));
 
     assertThat(LinkHits.at(frame, world.plan().route(link).at(0.5)).map(LinkLine::pair))
         .contains(link.undirected());
@@ -73,17 +72,17 @@ class CrowdLinksTest {
   }
 
   private static LinkFrame mesh(int nodes) {
-    return frame(GraphWorld.mesh(nodes), "", Trail.NONE);
+    return frame(GraphWorld.mesh(nodes), "", List.of());
   }
 
-  private static LinkFrame frame(GraphWorld world, String selected, Trail trail) {
-    var emphasis = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false, trail);
+  private static LinkFrame frame(GraphWorld world, String selected, List<Link> path) {
+    var emphasis = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false, path);
     return DrawnLinks.of(world.snapshot(), world.plan(), emphasis);
   }
 
   private static int[] pixels(GraphWorld world, String selected) {
     var surface = new PixelSurface(1280, 650, 1);
-    new LinkPainter(PALETTE, 24).paint(surface, frame(world, selected, Trail.NONE));
+    new LinkPainter(PALETTE, 24).paint(surface, frame(world, selected, List.of()));
     return IntStream.of(surface.pixels()).distinct().toArray();
   }
 }

@@ -20,11 +20,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CutMarksTest {
   @ParameterizedTest
   @EnumSource
-  void eachCutAmongTwelveNodesHasALargeMarkThatAClickHits(Topology topology) {
+  void eachCutAmongTwelveNodesHasAMarkThatAClickHits(Topology topology) {
     var world = GraphWorld.of(topology, 12);
     for (var width : List.of(1024, 1366)) {
       var plan = plan(world, width);
@@ -54,6 +55,25 @@ class CutMarksTest {
     assertThat(Clearance.areApart(marks, 0)).isTrue();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {5, 12, 50})
+  void allMarksHaveOneSmallSize(int nodes) {
+    var world = GraphWorld.mesh(nodes);
+    List.of("n2", "n4", "n5").forEach(node -> world.severBoth("n1", node));
+    List.of("n3", "n5").forEach(node -> world.severBoth("n2", node));
+    var plan = plan(world.severBoth("n3", "n4"), 1366);
+
+    var marks = frame(world, plan).marks().values();
+
+    assertThat(marks).hasSize(6);
+    // The corners of a round mark's bounds are empty.
+    assertThat(marks)
+        .allMatch(it -> it.grown(-0.15 * it.width()).overlapArea(plan.boxes().values()) == 0);
+    assertThat(marks.stream().map(it -> Math.round(it.width())).distinct())
+        .singleElement()
+        .matches(size -> size >= 14 && size < plan.metrics().height() / 2);
+  }
+
   @Test
   void aMarkAvoidsTheRequestLabelOfACardThatItsLinkPasses() {
     var world = GraphWorld.mesh(5).severBoth("n2", "n5");
@@ -65,7 +85,7 @@ class CutMarksTest {
   }
 
   @Test
-  void anEnlargedMarkLeavesItsLinkVisibleOnBothSides() {
+  void aMarkLeavesItsLinkVisibleOnBothSides() {
     var world = GraphWorld.mesh(5).severBoth("n1", "n2");
     var plan =
         ClusterLayout.plan(
@@ -74,12 +94,11 @@ class CutMarksTest {
     var frame = frame(world, plan);
 
     var mark = frame.marks().get(new Link("n1", "n2"));
-    assertThat(mark.width()).isGreaterThan(40);
     assertThat(plan.boxes().values()).noneMatch(mark.grown(mark.width() / 3)::overlaps);
   }
 
   @Test
-  void aSingleCutHasALargeMarkInAGapThatTakesTheClick() {
+  void aSingleCutHasAMarkInAGapThatTakesTheClick() {
     var world = GraphWorld.mesh(3).severBoth("n1", "n2");
     var frame = frame(world, plan(world, 1366));
     var line = frame.line(new Link("n1", "n2")).orElseThrow();
@@ -93,7 +112,6 @@ class CutMarksTest {
             .mapToObj(step -> line.route().at(step / 1000.0))
             .filter(at -> Math.abs(at.distance(mark.center()) / mark.width() - 0.82) < 0.18)
             .toList();
-    assertThat(mark.width()).isGreaterThan(50);
     assertThat(gap)
         .isNotEmpty()
         .allMatch(at -> surface.pixels()[1366 * (int) at.y() + (int) at.x()] == 0)

@@ -3,17 +3,25 @@ package hearsay.ui.graph.link;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.journal.event.Link;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.draw.PixelSurface;
 import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.Splits;
 import hearsay.ui.graph.Stages;
 import hearsay.ui.graph.geometry.Box;
+import hearsay.ui.graph.geometry.Point;
+import hearsay.ui.graph.model.LinkWeight;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GapLinksTest {
   private static final Box STAGE = Stages.WHOLE.get(1);
@@ -72,6 +80,48 @@ class GapLinksTest {
     assertThat(frame.gap()).hasSize(900);
     assertThat(frame.lines())
         .hasSizeBetween(LinkFrame.MAX_IN_GAP / 2, 5 * LinkFrame.MAX_IN_GAP / 4);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {5, 12, 50})
+  void theCutsBetweenIslandsAppearOnlyNearThePointer(int nodes) {
+    var frame = frame(GraphWorld.mesh(nodes).split(nodes / 2));
+    var cuts = frame.lines().stream().filter(LinkLine::isCut).toList();
+    var onlyCuts = new LinkFrame(cuts, Set.of(), frame.gap(), frame.marks());
+
+    assertThat(painted(onlyCuts)).isFalse();
+    assertThat(LinkHits.revealed(frame, new Point(0, -100))).isEmpty();
+    assertThat(cuts)
+        .isNotEmpty()
+        .allMatch(it -> LinkHits.revealed(frame, it.route().at(0.4)).contains(it));
+  }
+
+  @Test
+  void cutsStayVisibleIfTheSidesAreTooManyForIslands() {
+    assertThat(painted(frame(Splits.world("abcde")))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, 3", "12, 6", "50, 25", "50, 1"})
+  void oneHealedLinkStandsOutOfACrowdWithAndWithoutIslands(int nodes, int first) {
+    var world = GraphWorld.mesh(nodes).split(first);
+    var islands = Splits.plan(world.snapshot(), STAGE);
+    assertThat(frame(world).lines()).noneMatch(it -> it.weight() == LinkWeight.BRIDGE);
+    var healed = new Link("n1", "n" + nodes);
+    var now = world.heal(healed.from(), healed.to()).heal(healed.to(), healed.from()).snapshot();
+
+    for (var plan : List.of(islands, Splits.plan(now, STAGE))) {
+      assertThat(DrawnLinks.of(now, plan, LinkFrames.Emphasis.NONE).lines())
+          .filteredOn(it -> it.weight() == LinkWeight.BRIDGE)
+          .map(LinkLine::pair)
+          .containsExactly(healed);
+    }
+  }
+
+  private static boolean painted(LinkFrame frame) {
+    var surface = new PixelSurface(STAGE.width(), STAGE.height(), 1);
+    new LinkPainter(Palette.of(false), 16).paint(surface, frame);
+    return IntStream.of(surface.pixels()).anyMatch(pixel -> pixel != 0);
   }
 
   private static LinkFrame frame(GraphWorld world) {

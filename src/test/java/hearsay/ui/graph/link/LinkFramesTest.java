@@ -13,7 +13,6 @@ import hearsay.ui.graph.DrawnLinks;
 import hearsay.ui.graph.GraphWorld;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.BroadcastPaths;
-import hearsay.ui.graph.model.Trail;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -87,7 +86,7 @@ class LinkFramesTest {
     var world = GraphWorld.mesh(20).open("n1", "n4").open("n4", "n6").open("n8", "n9");
     world.tree("n1", "n4", "n1", true).tree("n4", "n6", "n1", true);
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
-    var interest = new LinkFrames.Emphasis("", ways, false, false, Trail.NONE);
+    var interest = new LinkFrames.Emphasis("", ways, false, false, List.of());
 
     assertThat(DrawnLinks.of(world.snapshot(), world.plan(), interest).lines())
         .extracting(line -> line.pair() + " " + line.weight())
@@ -161,7 +160,7 @@ class LinkFramesTest {
   void linkDoesNotWearFaultsThatAreToBeFound() {
     var world = GraphWorld.mesh(2);
     world.fault("n1", "n2", new LinkFaults(false, 0, 0, 0.99, 0, 0));
-    var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, true, Trail.NONE);
+    var hunt = new LinkFrames.Emphasis("", BroadcastPaths.NONE, false, true, List.of());
 
     assertThat(DrawnLinks.of(world.snapshot(), world.plan(), hunt).lines())
         .extracting(LinkLine::degradation)
@@ -170,7 +169,7 @@ class LinkFramesTest {
 
   private static LinkFrame frame(GraphWorld world, String selected) {
     var snapshot = world.snapshot();
-    var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false, Trail.NONE);
+    var interest = new LinkFrames.Emphasis(selected, BroadcastPaths.NONE, false, false, List.of());
     return DrawnLinks.of(snapshot, world.plan(), interest);
   }
 
@@ -180,7 +179,7 @@ class LinkFramesTest {
 
     world.names.subList(1, 39).forEach(node -> world.tree("n1", node, "n1", true));
     var ways = BroadcastPaths.of(world.snapshot(), "n1");
-    var interest = new LinkFrames.Emphasis("n9", ways, false, false, Trail.NONE);
+    var interest = new LinkFrames.Emphasis("n9", ways, false, false, List.of());
     var frame = DrawnLinks.of(world.snapshot(), world.plan(), interest);
 
     var kept = Set.of("n1", "n9");
