@@ -266,7 +266,9 @@ final class LinkGestures {
 
   /// Repeats the hit test after the links have changed under a stationary mouse.
   void linksChanged() {
-    if (hovering != null && !isCutting && !viewportGestures.isPanning()) {
+    if (hovering == null) {
+      pointed.set(pointedCard.getValue());
+    } else if (!isCutting && !viewportGestures.isPanning()) {
       hover(hovering, false);
     }
   }

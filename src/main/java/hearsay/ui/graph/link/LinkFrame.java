@@ -33,7 +33,7 @@ public record LinkFrame(
   static final int MAX_IN_GAP = 36;
 
   /// If more cut links than this are visible, they are drawn thin, pale and without a mark.
-  static final int MAX_DETAILED_CUTS = 60;
+  static final int MAX_DETAILED_CUTS = 24;
 
   public LinkFrame {
     marks = Map.copyOf(marks);

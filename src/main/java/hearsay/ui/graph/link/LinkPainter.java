@@ -62,6 +62,9 @@ public final class LinkPainter {
   /// The gap between a link and the parallel line that shows a one-way fault, in `thickness` units.
   private static final double LANE = 3.4;
 
+  /// The total opacity shared among cut links that are too many for marks.
+  private static final double CUT_OPACITY_BUDGET = 48;
+
   /// The total opacity shared among the cut links between sides, and the most that one gets.
   private static final double GAP_OPACITY_BUDGET = 14;
 
@@ -114,9 +117,7 @@ public final class LinkPainter {
     var cuts = shown.stream().filter(LinkLine::isCut).toList();
     var areCutsMany = cuts.size() > LinkFrame.MAX_DETAILED_CUTS;
     if (areCutsMany) {
-      var pale =
-          Argb.faded(
-              palette.cut(), Math.max(0.03, 0.8 * LinkFrame.MAX_DETAILED_CUTS / cuts.size()));
+      var pale = Argb.faded(palette.cut(), Math.clamp(CUT_OPACITY_BUDGET / cuts.size(), 0.03, 0.4));
       cuts.forEach(line -> line.route().draw(surface, 1, pale));
     }
     // The tree can use a link that is cut in the opposite direction.
