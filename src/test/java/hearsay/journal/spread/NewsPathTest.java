@@ -6,8 +6,8 @@ import hearsay.engine.crdt.Rule;
 import hearsay.journal.Journal;
 import hearsay.journal.event.Link;
 import hearsay.story.Stories;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,11 +39,15 @@ class NewsPathTest {
     var journal =
         record(Rule.PN, "nodes 3; n1+1>m1; m1>n2; m1>n3; crash n3; restart n3; n2>m2; m2>n3");
 
-    assertThat(
-            LongStream.rangeClosed(0, journal.end())
-                .mapToObj(end -> NewsPath.to("n3", journal, end).toString())
-                .distinct())
-        .containsExactly("[]", "[n1→n3]", "[n1→n2, n2→n3]");
+    var paths = new ArrayList<>(List.of("[]"));
+    for (long end = 0; end <= journal.end(); end++) {
+      var path = NewsPath.to("n3", journal, end).toString();
+      if (!path.equals(paths.getLast())) {
+        paths.add(path);
+      }
+    }
+
+    assertThat(paths).containsExactly("[]", "[n1→n3]", "[]", "[n1→n2, n2→n3]");
   }
 
   @Test

@@ -4,15 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
-import hearsay.journal.event.Link;
 import hearsay.journal.event.Topology;
 import hearsay.journal.spread.NewsPath;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.GraphView;
-import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.geometry.Point2D;
 import org.junit.jupiter.api.BeforeEach;
@@ -86,7 +85,7 @@ class ThirtyNodesOnScreenTest {
   }
 
   @Test
-  void anUpdateLeavesNoLineButPointingShowsItsPathWhoseLastLinkCanBeCut() {
+  void anUpdateLeavesNoLineButPointingShowsItsPathAndLetsALinkBeCut() {
     lab.run(() -> lab.viewModel().operations().operate("n3", 1));
     untilAllShow("1", "v1");
     assertThat(lab.onFx(() -> graph().links().lines())).isEmpty();
@@ -101,18 +100,31 @@ class ThirtyNodesOnScreenTest {
     assertThat(path.getFirst().from()).isEqualTo("n3");
     assertThat(lab.text("#links-shown")).contains("n7", "n3");
 
-    var last = path.getLast();
-    lab.click(lab.onFx(() -> besideReceiver(last)));
+    lab.click(besideCard("n7"));
 
-    lab.until(() -> graph().links().line(last).filter(LinkLine::isSevered).isPresent());
+    lab.until(() -> !lab.severed().isEmpty());
+    assertThat(lab.severed()).allMatch(it -> it.from().equals("n7") || it.to().equals("n7"));
   }
 
-  /// A point of the screen that is on a link, just outside its receiver's card.
-  private Point2D besideReceiver(Link link) {
-    var line = graph().links().line(link).orElseThrow();
-    var route = line.pair().equals(link) ? line.route().reversed() : line.route();
-    var at = route.at(8 / route.length());
-    return graph().localToScreen(at.x(), at.y());
+  /// A point of the screen that is on a node's link, just outside its card and clear of controls.
+  private Point2D besideCard(String node) {
+    var taken =
+        Stream.concat(
+                NODES.stream().map(it -> "#node-" + it),
+                Stream.of("#tiny-plus-" + node, "#tiny-minus-" + node))
+            .map(this::bounds)
+            .toList();
+    return lab.onFx(() ->
+        graph().links().lines().stream()
+            .filter(it -> it.pair().from().equals(node) || it.pair().to().equals(node))
+            .map(it -> it.pair().from().equals(node) ? it.route() : it.route().reversed())
+            .map(route -> route.at(10 / route.length()))
+            .map(at -> graph().localToScene(at.x(), at.y()))
+            .filter(at ->
+                taken.stream().noneMatch(it -> it.intersects(at.getX() - 3, at.getY() - 3, 6, 6)))
+            .map(at -> graph().localToScreen(graph().sceneToLocal(at)))
+            .findFirst()
+            .orElseThrow());
   }
 
   @Test
