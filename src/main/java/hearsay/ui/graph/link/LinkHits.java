@@ -6,6 +6,7 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
+import hearsay.ui.graph.model.LinkWeight;
 import hearsay.ui.model.narration.FirstHints;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -33,7 +34,7 @@ public final class LinkHits {
   private LinkHits() {}
 
   /// The link whose cut mark is at a point. Otherwise the nearest drawn link within `HIT_DISTANCE`,
-  /// preferring emphasised links.
+  /// preferring those that are not faint. A hidden cut counts, as it appears near the pointer.
   public static Optional<LinkLine> at(LinkFrame frame, Point point) {
     // Of overlapping marks, the last is on top.
     return links(frame)
@@ -59,7 +60,7 @@ public final class LinkHits {
     return links(frame)
         .filter(line -> line.route().length() > 0 && line.route().distance(point) <= HIT_DISTANCE)
         .min(
-            Comparator.comparing((LinkLine line) -> !line.isStrong())
+            Comparator.comparing((LinkLine line) -> line.weight() == LinkWeight.FAINT)
                 .thenComparingDouble(line -> line.route().distance(point)));
   }
 
