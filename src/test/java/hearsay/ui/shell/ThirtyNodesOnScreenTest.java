@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.journal.event.Topology;
+import hearsay.journal.spread.NewsPath;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.GraphView;
 import hearsay.ui.model.settings.DetailLevel;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javafx.geometry.Bounds;
+import javafx.geometry.Point2D;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,17 +85,46 @@ class ThirtyNodesOnScreenTest {
   }
 
   @Test
-  void anUpdateLeavesATrailInItsColourUntilTheNextStep() {
-    int colour = Palette.of(false).node(2);
-    assertThat(lab.onFx(() -> pixelsOf(colour))).isZero();
-
+  void anUpdateLeavesNoLineButPointingShowsItsPathAndLetsALinkBeCut() {
     lab.run(() -> lab.viewModel().operations().operate("n3", 1));
     untilAllShow("1", "v1");
-    lab.until(() -> graph().links().lines().size() == NODES.size() - 1 && pixelsOf(colour) > 500);
+    assertThat(lab.onFx(() -> graph().links().lines())).isEmpty();
+    int colour = Palette.of(false).accent();
+    long before = lab.onFx(() -> pixelsOf(colour));
+    var journal = lab.viewModel().timeline().journal();
+    var path = NewsPath.to("n7", journal, journal.end());
 
-    lab.run(() -> lab.viewModel().operations().operate("n1", 1));
-    untilAllShow("2", "v2");
-    lab.until(() -> pixelsOf(colour) == 0);
+    lab.robot().moveTo(lab.center("n7"));
+
+    lab.until(() -> pixelsOf(colour) > before + 500);
+    assertThat(path.getFirst().from()).isEqualTo("n3");
+    assertThat(lab.text("#links-shown")).contains("n7", "n3");
+
+    lab.click(besideCard("n7"));
+
+    lab.until(() -> !lab.severed().isEmpty());
+    assertThat(lab.severed()).allMatch(it -> it.from().equals("n7") || it.to().equals("n7"));
+  }
+
+  /// A point of the screen that is on a node's link, just outside its card and clear of controls.
+  private Point2D besideCard(String node) {
+    var taken =
+        Stream.concat(
+                NODES.stream().map(it -> "#node-" + it),
+                Stream.of("#tiny-plus-" + node, "#tiny-minus-" + node))
+            .map(this::bounds)
+            .toList();
+    return lab.onFx(() ->
+        graph().links().lines().stream()
+            .filter(it -> it.pair().from().equals(node) || it.pair().to().equals(node))
+            .map(it -> it.pair().from().equals(node) ? it.route() : it.route().reversed())
+            .map(route -> route.at(10 / route.length()))
+            .map(at -> graph().localToScene(at.x(), at.y()))
+            .filter(at ->
+                taken.stream().noneMatch(it -> it.intersects(at.getX() - 3, at.getY() - 3, 6, 6)))
+            .map(at -> graph().localToScreen(graph().sceneToLocal(at)))
+            .findFirst()
+            .orElseThrow());
   }
 
   @Test

@@ -6,9 +6,11 @@ import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Segment;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CollapsedNodes;
+import hearsay.ui.graph.model.LinkWeight;
 import hearsay.ui.model.narration.FirstHints;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,19 +23,33 @@ public final class LinkHits {
   /// The hit distance on either side of a link, in pixels.
   static final double HIT_DISTANCE = 12;
 
+  /// The distance from the pointer within which hidden cuts appear, in pixels.
+  private static final double REVEAL_DISTANCE = 48;
+
+  private static final int MAX_REVEALED = 6;
+
   private static final double LONG_STROKE_CARDS = 1.5;
   private static final double BEYOND_GRAPH_PIXELS = 1e6;
 
   private LinkHits() {}
 
   /// The link whose cut mark is at a point. Otherwise the nearest drawn link within `HIT_DISTANCE`,
-  /// preferring emphasised links.
+  /// preferring those that are not faint. A hidden cut counts, as it appears near the pointer.
   public static Optional<LinkLine> at(LinkFrame frame, Point point) {
     // Of overlapping marks, the last is on top.
     return links(frame)
         .filter(line -> isOnMark(frame.marks().get(line.pair()), point))
         .reduce((_, later) -> later)
         .or(() -> nearest(frame, point));
+  }
+
+  /// The hidden cuts that appear while the pointer is at a point, the nearest first.
+  public static List<LinkLine> revealed(LinkFrame frame, Point point) {
+    return links(frame)
+        .filter(line -> line.isHidden() && line.route().distance(point) <= REVEAL_DISTANCE)
+        .sorted(Comparator.comparingDouble(line -> line.route().distance(point)))
+        .limit(MAX_REVEALED)
+        .toList();
   }
 
   private static boolean isOnMark(@Nullable Box mark, Point point) {
@@ -44,7 +60,7 @@ public final class LinkHits {
     return links(frame)
         .filter(line -> line.route().length() > 0 && line.route().distance(point) <= HIT_DISTANCE)
         .min(
-            Comparator.comparing((LinkLine line) -> !line.isStrong())
+            Comparator.comparing((LinkLine line) -> line.weight() == LinkWeight.FAINT)
                 .thenComparingDouble(line -> line.route().distance(point)));
   }
 
