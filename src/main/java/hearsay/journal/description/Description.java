@@ -1,6 +1,5 @@
 package hearsay.journal.description;
 
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.CartState;
@@ -10,6 +9,7 @@ import hearsay.engine.crdt.ReplicaState;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.CartNames;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import java.math.BigInteger;
@@ -127,8 +127,7 @@ public record Description(String value, List<Row> rows) {
         case ENTRIES, BAR -> String.join(", ", texts()).replace(":", ": ");
         case PRINTED -> label + ": " + PrintedText.excerpt(content());
         case BUFFERED, OPERATION, DELIVERED -> joined(" ", label, content());
-        case VERSION, TEXT, WARNING, SIBLING, SEEN, DOTS ->
-            joined(": ", label, content());
+        case VERSION, TEXT, WARNING, SIBLING, SEEN, DOTS -> joined(": ", label, content());
       };
     }
 

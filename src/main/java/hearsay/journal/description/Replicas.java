@@ -1,7 +1,5 @@
 package hearsay.journal.description;
 
-import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.ProcessNames;
 import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
@@ -10,8 +8,10 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
+import hearsay.journal.snapshot.InFlightMessage;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
 import java.util.ArrayList;
@@ -219,8 +219,7 @@ public final class Replicas {
   }
 
   private Entry entry(ActorId actor, Tally tally) {
-    return new Entry(
-        actor, label(actor), colour(actor), tally.increments(), tally.decrements());
+    return new Entry(actor, label(actor), colour(actor), tally.increments(), tally.decrements());
   }
 
   private Comparator<ActorId> order() {

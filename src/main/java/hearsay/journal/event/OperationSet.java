@@ -1,8 +1,8 @@
 package hearsay.journal.event;
 
-import java.math.BigInteger;
 import static hearsay.base.contract.Contract.require;
 
+import java.math.BigInteger;
 import java.util.BitSet;
 import java.util.StringJoiner;
 import java.util.function.BiConsumer;

@@ -1,7 +1,5 @@
 package hearsay.journal.file;
 
-import hearsay.journal.snapshot.AuthorColours;
-import hearsay.journal.snapshot.RecentUpdates;
 import hearsay.engine.crdt.Basis;
 import hearsay.engine.crdt.CartState;
 import hearsay.engine.crdt.CartView;
@@ -46,6 +44,7 @@ import hearsay.journal.event.TraceNote;
 import hearsay.journal.sides.Group;
 import hearsay.journal.sides.Reachability;
 import hearsay.journal.sides.Seat;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.DiscoverySnapshot;
 import hearsay.journal.snapshot.Environment;
@@ -56,6 +55,7 @@ import hearsay.journal.snapshot.Latency;
 import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.LogRecord;
 import hearsay.journal.snapshot.NodeSnapshot;
+import hearsay.journal.snapshot.RecentUpdates;
 import hearsay.journal.snapshot.RuleFaults;
 import hearsay.journal.snapshot.SocketSnapshot;
 import hearsay.journal.snapshot.SpreadCurve;

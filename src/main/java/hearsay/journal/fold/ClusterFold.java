@@ -1,10 +1,9 @@
 package hearsay.journal.fold;
 
-import hearsay.engine.crdt.ActorId;
-import hearsay.journal.snapshot.RecentUpdates;
 import static java.util.stream.Collectors.toMap;
 
 import hearsay.base.text.Detail;
+import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Rule;
 import hearsay.engine.crdt.Tally;
@@ -30,6 +29,7 @@ import hearsay.journal.snapshot.LinkSnapshot;
 import hearsay.journal.snapshot.NodeActivityText;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.snapshot.PnOperations;
+import hearsay.journal.snapshot.RecentUpdates;
 import hearsay.journal.snapshot.RuleFaults;
 import java.util.List;
 import java.util.stream.Stream;

@@ -36,13 +36,17 @@ public record SlotComparison(Cell offered, Cell held, int order, boolean isDecre
     };
   }
 
-  private static List<SlotComparison> versions(Landing landing, VersionedCounter own, Replicas replicas) {
+  private static List<SlotComparison> versions(
+      Landing landing, VersionedCounter own, Replicas replicas) {
     var offered = LostUpdates.carried(landing.message());
     return offered == null
         ? List.of()
         : List.of(
             new SlotComparison(
-                cell(offered).coloured(replicas.colour(landing.flight(), own)), cell(own), offered.version().compareTo(own.version()), false));
+                cell(offered).coloured(replicas.colour(landing.flight(), own)),
+                cell(own),
+                offered.version().compareTo(own.version()),
+                false));
   }
 
   private static List<SlotComparison> entries(Landing landing, PnCounter own, Replicas replicas) {

@@ -4,7 +4,6 @@ import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Lineages;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;

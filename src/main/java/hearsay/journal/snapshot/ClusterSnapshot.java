@@ -87,7 +87,8 @@ public record ClusterSnapshot(
           OperationLedger.EMPTY,
           Reachability.EMPTY,
           null,
-          null, null);
+          null,
+          null);
 
   /// Returns the name of a [custom][Rule#isCustom] rule, or an empty string for a built-in one.
   public String ruleName() {
@@ -142,7 +143,8 @@ public record ClusterSnapshot(
         operations,
         reachability,
         trackedRequests,
-        trackedRounds, trackedUpdates);
+        trackedRounds,
+        trackedUpdates);
   }
 
   /// Returns a node's display name. An external node is shown by its address if it has not reported

@@ -1,6 +1,5 @@
 package hearsay.journal.snapshot;
 
-import hearsay.journal.event.OperationSet;
 import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.ReplicaState;
@@ -14,6 +13,7 @@ import hearsay.journal.event.Lineage;
 import hearsay.journal.event.Lineages;
 import hearsay.journal.event.OperationLedger;
 import hearsay.journal.event.OperationRequest;
+import hearsay.journal.event.OperationSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,8 +72,7 @@ public record Knowledge(ClusterSnapshot snapshot) {
   public Optional<String> replacedAuthor(InFlightMessage flight, ReplicaState held) {
     return switch (held) {
       case VersionedCounter own ->
-          lastAuthor(
-              lineages().firstHeldBy(flight.link().to(), own).minus(sentIn(flight)));
+          lastAuthor(lineages().firstHeldBy(flight.link().to(), own).minus(sentIn(flight)));
       case PnCounter _, WholeState _ -> Optional.empty();
     };
   }

@@ -1,11 +1,11 @@
 package hearsay.journal.snapshot;
 
-import hearsay.journal.event.OperationSet;
-import hearsay.journal.event.Lineages;
-import hearsay.engine.crdt.Tally;
-import java.util.Set;
 import hearsay.engine.crdt.PnCounter;
+import hearsay.engine.crdt.Tally;
+import hearsay.journal.event.Lineages;
+import hearsay.journal.event.OperationSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The updates that have been made since the nodes last agreed. They stay recent after the nodes

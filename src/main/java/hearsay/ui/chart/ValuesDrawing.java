@@ -1,10 +1,9 @@
 package hearsay.ui.chart;
 
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.series.TimeSeries;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.Argb;

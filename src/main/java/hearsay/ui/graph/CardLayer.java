@@ -1,11 +1,11 @@
 package hearsay.ui.graph;
 
-import hearsay.ui.draw.Palette;
 import hearsay.base.text.Detail;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.merge.ShownSides;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.verdict.Lag;
+import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.PixelLayer;
 import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.card.CardGestures;
@@ -21,8 +21,8 @@ import hearsay.ui.graph.link.LinkMenu;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
-import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.HeardRounds;
+import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.waiting.MessageMenu;
 import hearsay.ui.model.LabViewModel;
 import hearsay.ui.model.lesson.ShownPage;
@@ -223,7 +223,11 @@ final class CardLayer {
     cards.show(models, plan);
     answers.show(plan);
     tags.show(plan);
-    popover.show(models, plan, TextSize.of(model.appearance()).preferred(), Palette.of(model.appearance().darkProperty().get()));
+    popover.show(
+        models,
+        plan,
+        TextSize.of(model.appearance()).preferred(),
+        Palette.of(model.appearance().darkProperty().get()));
     var lowerParts = opened;
     if (lowerParts != null) {
       allCards().forEach(card -> lowerParts.fill(card, now));

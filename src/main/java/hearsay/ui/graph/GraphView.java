@@ -138,7 +138,7 @@ public final class GraphView extends Region {
 
     messages =
         new MessageLayer(pixels, treeDisplay, waiting, model::shownMessages, model::landings);
-    links = new LinkLayer(pixels, messages.top(), treeDisplay);
+    links = new LinkLayer(pixels, treeDisplay);
     getStyleClass().add("graph");
     setId("graph");
     GraphDescription.describe(this, snapshots);
@@ -159,6 +159,7 @@ public final class GraphView extends Region {
             gestures,
             nodes.answers,
             new GraphHitTester(),
+            nodes.cards.pointedProperty(),
             viewportGestures);
     renames = new RenameLayer(model.renames(), appearance.presenting(), this, nodes.cards);
     getChildren().addAll(renames, linkGestures.shield());
@@ -202,8 +203,7 @@ public final class GraphView extends Region {
     model.selection().selectionProperty().addListener(any -> refresh());
     model.selection().highlightProperty().addListener(any -> refresh());
     model.operations().hoveredNodeProperty().addListener(any -> previewUpdate());
-    nodes
-        .cards
+    linkGestures
         .pointedProperty()
         .subscribe((_, _) -> {
           if (singleOut()) {
@@ -309,7 +309,6 @@ public final class GraphView extends Region {
             || LayoutChanges.differImplicitly(before, next)
             || fresh.stream().anyMatch(entry -> LayoutChanges.affectsLayout(entry.event()))
             || outputScale() != paintedScale;
-    var isTrailNew = treeDisplay.followTrail(next, links.frame(), plan);
     var areLinksDue = links.isDue(showing);
     if (isStale) {
       updateLayout();
@@ -320,8 +319,7 @@ public final class GraphView extends Region {
     if (areLinksDue && !isStale) {
       drawLinks();
     } else if (!isStale
-        && (isTrailNew
-            || before.rounds().calls() != next.rounds().calls()
+        && (before.rounds().calls() != next.rounds().calls()
             || before.rounds().curves() != next.rounds().curves()
             || (band != null
                 && before.environment().discovery() != next.environment().discovery()))) {
@@ -365,7 +363,7 @@ public final class GraphView extends Region {
     notes.showCounts(
         links.frame(),
         treeDisplay.shown(),
-        treeDisplay.trail(),
+        treeDisplay.newsPath(),
         messages.flights(),
         isTreeShown,
         now.snapshot());
@@ -436,7 +434,6 @@ public final class GraphView extends Region {
         recovery
             .table()
             .filter(_ -> showsMerge && places.canLeaveFree(wanted.top(), snapshot, textSize()));
-    treeDisplay.setMergeShown(table.isPresent());
     var room = merge.reserveSpace(table, wanted, area, isHeld);
     plan = places.at(now, sides.origin(), textSize(), room, model.frameNanos());
     plan = places.withOpened(plan, model.selection().selectedNodeProperty().get());
@@ -483,7 +480,7 @@ public final class GraphView extends Region {
   }
 
   private boolean singleOut() {
-    return treeDisplay.singleOut(nodes.cards.pointedProperty().get(), links.frame());
+    return treeDisplay.singleOut(linkGestures.pointedProperty().get(), links.frame(), plan);
   }
 
   private void planLinks() {

@@ -140,7 +140,7 @@ final class MessageLayer {
     var wallNanos = now.wallNanos();
     var visible = effects(now);
     var showsActiveLinks =
-        treeDisplay.hasTrail(now.snapshot(), around.links(), stage.plan())
+        treeDisplay.showsSenders(now.snapshot(), around.links(), stage.plan())
             && flights.size() <= MessagePainter.MAX_ACTIVE_LINKS;
     var marked = marked(around.highlights(), now.snapshot());
     pixels.draw(surface -> {

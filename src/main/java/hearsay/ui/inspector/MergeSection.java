@@ -90,7 +90,8 @@ final class MergeSection {
     var isNameEnough = actors.stream().map(ActorId::name).distinct().count() == actors.size();
     for (var actor : actors) {
       var label = isNameEnough ? replicas.label(actor) : InspectorFormat.actor(actor, replicas);
-      rows.add(row(Cell.ofNode(label, replicas.colour(actor)), mine.tally(actor), theirs.tally(actor)));
+      rows.add(
+          row(Cell.ofNode(label, replicas.colour(actor)), mine.tally(actor), theirs.tally(actor)));
     }
     rows.add(Row.text(outcome));
     return Section.of(title(one, other), SectionColumn.MERGE, rows);

@@ -99,8 +99,7 @@ record OperationSections(Broadcasts all, Replicas replicas) {
   private Row row(StampedOperation operation, String note) {
     var label = label(operation);
     return Row.cells(
-        Cell.ofNode(label.title(), label.colour()),
-        Cell.of(label.vector() + " · " + note));
+        Cell.ofNode(label.title(), label.colour()), Cell.of(label.vector() + " · " + note));
   }
 
   private String names(List<StampedOperation> operations) {

@@ -99,7 +99,8 @@ record PayloadSection(
     var isChanged = isChanged(actor);
     var highlight = isChanged ? Row.Highlight.CHANGED : Row.Highlight.NONE;
     var effect = effectText(actor, tally, isChanged);
-    return VectorSection.row(replicas.label(actor), replicas.colour(actor), tally, effect, highlight);
+    return VectorSection.row(
+        replicas.label(actor), replicas.colour(actor), tally, effect, highlight);
   }
 
   private boolean isChanged(ActorId actor) {

@@ -110,7 +110,8 @@ final class VectorSection {
         !behind.isEmpty()
             ? Row.Highlight.BEHIND
             : changed.isEmpty() ? Row.Highlight.NONE : Row.Highlight.CHANGED;
-    rows.add(row(label, replicas.colour(actor), tally, behind.isEmpty() ? changed : behind, highlight));
+    rows.add(
+        row(label, replicas.colour(actor), tally, behind.isEmpty() ? changed : behind, highlight));
   }
 
   /// Returns the row of one entry, in the columns of [SectionColumn#VECTOR].

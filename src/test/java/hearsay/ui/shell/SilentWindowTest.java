@@ -3,8 +3,6 @@ package hearsay.ui.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.Language;
-import hearsay.engine.node.gossip.GossipMode;
-import hearsay.engine.node.gossip.GossipStyle;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,7 +1,7 @@
 package hearsay.ui.export.page;
 
-import hearsay.ui.graph.model.Fill;
 import hearsay.ui.graph.model.CardContent;
+import hearsay.ui.graph.model.Fill;
 import hearsay.ui.graph.model.GossipRole;
 
 /// What a page's card shows at one time, apart from its name. A text is empty if it is not shown.

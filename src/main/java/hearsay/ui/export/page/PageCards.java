@@ -1,12 +1,12 @@
 package hearsay.ui.export.page;
 
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.ShortNames;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.Journal;
 import hearsay.journal.description.EntryStyle;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.NodeNames;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.graph.flight.Slots;
 import hearsay.ui.graph.geometry.Box;
@@ -18,8 +18,8 @@ import hearsay.ui.graph.model.CardModels;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.graph.model.GossipRole;
-import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.model.HeardRounds;
+import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.model.narration.Badge;
 import hearsay.ui.model.presentation.Concealed;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package hearsay.ui.export.page;
 
-import hearsay.journal.description.Description.Cell;
 import hearsay.engine.node.gossip.GossipStyle;
+import hearsay.journal.description.Description.Cell;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.SvgSurface;

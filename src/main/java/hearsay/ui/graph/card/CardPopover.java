@@ -1,7 +1,7 @@
 package hearsay.ui.graph.card;
 
-import hearsay.ui.draw.Palette;
 import hearsay.journal.description.Description.Kind;
+import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.card;
 
-import hearsay.ui.draw.Palette;
 import hearsay.base.text.Language;
 import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Kind;
@@ -8,6 +7,7 @@ import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.teach.lesson.Page.Control;
 import hearsay.ui.control.Visibility;
+import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardHighlight;

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.card;
 
-import hearsay.ui.graph.model.Fill;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
@@ -10,6 +9,7 @@ import hearsay.ui.graph.model.CardHighlight;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardModel;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.Fill;
 import hearsay.ui.graph.model.GossipRole;
 
 /// A card that looks like a [TinyFace] but is painted as pixels, because controls are too slow for
@@ -50,7 +50,11 @@ record PaintedCard(
         box,
         TinyShape.of(card, metrics),
         card.shortValue(),
-        card.fill(), card.colour(), card.isAuthor(), card.isSpreading(), card.role() == GossipRole.STOPPED,
+        card.fill(),
+        card.colour(),
+        card.isAuthor(),
+        card.isSpreading(),
+        card.role() == GossipRole.STOPPED,
         card.hasUnconfirmed(),
         card.armed() != null);
   }

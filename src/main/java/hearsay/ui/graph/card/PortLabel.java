@@ -1,10 +1,10 @@
 package hearsay.ui.graph.card;
 
-import javafx.css.PseudoClass;
 import hearsay.base.text.Texts;
 import hearsay.ui.control.Tooltips;
 import hearsay.ui.control.Visibility;
 import hearsay.ui.graph.style.Styles;
+import javafx.css.PseudoClass;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;

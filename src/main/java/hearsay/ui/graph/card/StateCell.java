@@ -1,9 +1,8 @@
 package hearsay.ui.graph.card;
 
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Mark;
-import hearsay.journal.description.Replicas;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.ui.draw.ShapedText;
 import hearsay.ui.graph.style.Styles;
 import javafx.css.PseudoClass;

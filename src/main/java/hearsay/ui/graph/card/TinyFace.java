@@ -16,8 +16,7 @@ import javafx.scene.layout.Region;
 import org.jspecify.annotations.Nullable;
 
 /// The smallest card. As it shrinks, it sheds its version, its name and its value, until only its
-/// fill is left. − and + appear under the pointer, and a click elsewhere on it
-/// opens the full card.
+/// fill is left. − and + appear under the pointer, and a click elsewhere on it opens the full card.
 final class TinyFace implements CardFace {
   /// The font sizes of the name and the version, in sides.
   private static final double NAME_FONT = 0.26;

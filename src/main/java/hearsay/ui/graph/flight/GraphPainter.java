@@ -29,7 +29,7 @@ public final class GraphPainter {
     var palette = stage.palette();
     var metrics = stage.plan().metrics();
     this.stage = stage;
-    messagePainter = new MessagePainter(palette, dotEm(metrics), isMotionReduced);
+    messagePainter = new MessagePainter(palette, dotEm(metrics));
     highlightPainter = new HighlightPainter(palette, stage.plan());
     effectPainter = new EffectPainter(palette, messagePainter.radius(), metrics, isMotionReduced);
   }

@@ -79,7 +79,8 @@ public record MessageContent(List<Cell> cells, Form form) {
   public MessageContent coloured(int colour) {
     return new MessageContent(
         cells.stream()
-            .map(it -> it.colour() == Cell.NEUTRAL && it.replica() == null ? it.coloured(colour) : it)
+            .map(it ->
+                it.colour() == Cell.NEUTRAL && it.replica() == null ? it.coloured(colour) : it)
             .toList(),
         form);
   }

@@ -1,8 +1,5 @@
 package hearsay.ui.graph.legend;
 
-import hearsay.ui.graph.model.CardMetrics;
-import hearsay.ui.graph.model.Fill.Band;
-import hearsay.ui.graph.model.Fill;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Item;
 import hearsay.engine.crdt.PnCounter;
@@ -33,6 +30,9 @@ import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.link.LinkLine;
 import hearsay.ui.graph.link.LinkPainter;
 import hearsay.ui.graph.link.LinkState;
+import hearsay.ui.graph.model.CardMetrics;
+import hearsay.ui.graph.model.Fill;
+import hearsay.ui.graph.model.Fill.Band;
 import hearsay.ui.graph.model.LinkWeight;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
@@ -113,7 +113,8 @@ public enum GraphSymbol {
           case CUSTOM_COUNTER -> Set.of(PRINTED, LETTER, WRONG, WHOLE);
         };
     return own.contains(this)
-        || Set.of(FILL, OLD, NEWS, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED).contains(this);
+        || Set.of(FILL, OLD, NEWS, LOST, CUT, ONE_WAY, SIDES, DOWN, LOSSY, ENCRYPTED)
+            .contains(this);
   }
 
   public String meaning() {
@@ -137,7 +138,7 @@ public enum GraphSymbol {
 
   private void paint(Surface surface, Palette palette, double width, double height, double em) {
     var segment = new Segment(new Point(1, height / 2), new Point(width - 1, height / 2));
-    var dots = new MessagePainter(palette, 0.8 * em, false);
+    var dots = new MessagePainter(palette, 0.8 * em);
     var badges = new BadgePainter(palette, 0.9 * em);
     var middle = segment.at(0.5);
     switch (this) {

@@ -1,7 +1,5 @@
 package hearsay.ui.graph.legend;
 
-import static hearsay.engine.crdt.Item.MILK;
-
 import hearsay.base.text.Language;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.DataType;
@@ -9,7 +7,6 @@ import hearsay.engine.node.gossip.GossipMode;
 import hearsay.engine.node.gossip.GossipStyle;
 import hearsay.journal.description.Description;
 import hearsay.journal.description.Description.Kind;
-import hearsay.journal.event.CartNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.SpreadCurve;
 import hearsay.ui.graph.legend.SeenSymbols.Symbol;
@@ -90,9 +87,7 @@ public final class Legend extends Pane {
             .flatMap(symbol ->
                 Stream.concat(
                     Stream.ofNullable(
-                        hasOperations
-                            ? operationItem(symbol, sample)
-                            : item(symbol, type)),
+                        hasOperations ? operationItem(symbol, sample) : item(symbol, type)),
                     symbol == Symbol.VERSION && type != null ? rowItems(sample) : Stream.empty()))
             .map(it -> new Item(it.name(), it.style(), cluster.names().in(it.sample())))
             .toList());

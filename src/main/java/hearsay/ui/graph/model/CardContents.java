@@ -75,8 +75,11 @@ public final class CardContents {
     }
     // Describing each node of a large cluster would be slow, so equal states share one row.
     if (snapshot.nodes().size() > Replicas.MAX_BAR_NODES || node.isTraced()) {
-      var hasEntries = node.isRunning() && node.state().rule().isStateBasedCounter() && node.state().rule().type().hasHistory();
- return hasEntries
+      var hasEntries =
+          node.isRunning()
+              && node.state().rule().isStateBasedCounter()
+              && node.state().rule().type().hasHistory();
+      return hasEntries
           ? ofCrowd.computeIfAbsent(node.state().hash(), _ -> brief(node.state()))
           : CardContent.NONE;
     }
@@ -135,8 +138,9 @@ public final class CardContents {
   /// Returns what the card shows in place of a row.
   private List<Row> shown(Row row, NodeSnapshot node, List<Row> before) {
     return switch (row.kind()) {
-      case BAR -> replicas.style() == EntryStyle.DOT ? List.of() : List.of(marked(row, node, before));
- case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
+      case BAR ->
+          replicas.style() == EntryStyle.DOT ? List.of() : List.of(marked(row, node, before));
+      case ENTRIES, SIBLING, SEEN -> List.of(marked(row, node, before));
       case PRINTED ->
           node.isRunning() ? List.of(printed.row(row, node.state(), earlier(node))) : List.of();
       case VERSION, TEXT, WARNING, DOTS, DELIVERED, BUFFERED, OPERATION -> List.of(row);

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import java.util.OptionalInt;
 import hearsay.engine.crdt.ReplicaState;
 import hearsay.journal.Journal;
 import hearsay.journal.JournalPages;
@@ -13,6 +12,7 @@ import hearsay.journal.verdict.Lag;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import java.util.OptionalInt;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
@@ -10,6 +9,7 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.ui.graph.style.AddressText;
 import hearsay.ui.model.presentation.Concealed;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -214,8 +214,7 @@ public record CardModel(
   /// The badge text for a wrong value, lost updates, a tie or wrong items; empty if there are none.
   public String harmText() {
     var cart = content.cart();
-    return Stream.of(
-            content.correction(), tie, lostText(), cart == null ? "" : cart.anomalies())
+    return Stream.of(content.correction(), tie, lostText(), cart == null ? "" : cart.anomalies())
         .filter(text -> !text.isEmpty())
         .findFirst()
         .orElse("");

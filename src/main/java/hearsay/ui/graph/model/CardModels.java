@@ -1,6 +1,5 @@
 package hearsay.ui.graph.model;
 
-import hearsay.journal.event.NodeNames;
 import hearsay.base.text.Detail;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Operation;
@@ -9,6 +8,7 @@ import hearsay.journal.description.Description;
 import hearsay.journal.description.NumberText;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.description.Unconfirmed;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.StoredText;
 import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -105,7 +105,9 @@ public final class CardModels {
               contents.hasVersion(node) ? "v" + format.apply(node.shownVersion()) : "",
               node.hasKnownValue() && !node.isTraced(),
               port(node),
-              contents.of(node), fills.of(node), fills.hasBandOf(node),
+              contents.of(node),
+              fills.of(node),
+              fills.hasBandOf(node),
               isReplaying ? "" : contents.behindText(node),
               hasRoles ? GossipRole.of(node, snapshot.rounds()) : GossipRole.NONE,
               marks.heardRound(node.name()),

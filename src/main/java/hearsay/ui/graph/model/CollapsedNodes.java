@@ -1,10 +1,9 @@
 package hearsay.ui.graph.model;
 
-import hearsay.journal.description.Description.Cell;
-import java.util.OptionalInt;
 import hearsay.base.text.ShortNames;
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.Tally;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.event.Link;
 import hearsay.journal.event.NodeNames;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -13,6 +12,7 @@ import hearsay.journal.snapshot.NodeSnapshot;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -96,14 +96,20 @@ public record CollapsedNodes(Set<String> members) {
 
   CardModel model(boolean isSelected, boolean isReadOnly) {
     return new CardModel(
-        NAME, NAME, Cell.NEUTRAL,
+        NAME,
+        NAME,
+        Cell.NEUTRAL,
         ShortNames.NONE,
         String.valueOf(members.size()),
         "",
         false,
         0,
         CardContent.NONE,
-        Fill.BLANK, false, "", GossipRole.NONE, OptionalInt.empty(),
+        Fill.BLANK,
+        false,
+        "",
+        GossipRole.NONE,
+        OptionalInt.empty(),
         Tally.ZERO,
         TEXTS.get("crowd.click"),
         CardModel.LineKind.EVENT,

@@ -1,9 +1,9 @@
 package hearsay.ui.graph.model;
 
-import hearsay.journal.event.NodeNames;
 import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Description.Cell;
+import hearsay.journal.event.NodeNames;
 import hearsay.journal.event.OperationSet;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;

@@ -1,6 +1,5 @@
 package hearsay.ui.inspector.content;
 
-
 /// A cell of a table in the inspector.
 ///
 /// @param style the cell's CSS style class

@@ -1,6 +1,5 @@
 package hearsay.ui.model.bytes;
 
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.base.text.Texts;
 import hearsay.engine.protocol.Codec;
 import hearsay.engine.protocol.Frame;
@@ -10,6 +9,7 @@ import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.Journal;
 import hearsay.journal.event.JournalEntry;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.ui.model.bytes.ByteField.Role;
 import java.util.ArrayList;

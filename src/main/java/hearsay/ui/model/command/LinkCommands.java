@@ -317,7 +317,10 @@ public final class LinkCommands {
     var splits =
         sides.all().stream()
             .map(side -> side.journal().latest())
-            .map(now -> Partitions.asSplit(cut, now).filter(_ -> !now.hasSeenExternal()).map(it -> it.inOrderOf(asSeated(order, now)).step()))
+            .map(now ->
+                Partitions.asSplit(cut, now)
+                    .filter(_ -> !now.hasSeenExternal())
+                    .map(it -> it.inOrderOf(asSeated(order, now)).step()))
             .distinct()
             .toList();
     return splits.size() == 1 ? splits.getFirst() : Optional.empty();

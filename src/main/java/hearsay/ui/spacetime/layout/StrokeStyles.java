@@ -1,7 +1,6 @@
 package hearsay.ui.spacetime.layout;
 
 import hearsay.journal.snapshot.AuthorColours;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.spacetime.Arrow;
 import hearsay.journal.spacetime.Interval;
 import hearsay.ui.draw.Argb;

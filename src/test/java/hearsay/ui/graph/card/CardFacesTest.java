@@ -1,6 +1,5 @@
 package hearsay.ui.graph.card;
 
-import hearsay.ui.draw.Palette;
 import static hearsay.ui.OnFx.onFx;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +8,7 @@ import hearsay.cluster.settings.ClusterSettings;
 import hearsay.engine.crdt.Rule;
 import hearsay.story.Stories;
 import hearsay.ui.OnFx;
+import hearsay.ui.draw.Palette;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMarks;
 import hearsay.ui.graph.model.CardMetrics;

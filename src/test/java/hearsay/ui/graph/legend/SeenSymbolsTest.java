@@ -26,8 +26,7 @@ class SeenSymbolsTest {
     assertThat(seen.before(repeated, journal))
         .contains(Symbol.REDUNDANT)
         .doesNotContain(Symbol.LOST);
-    assertThat(seen.before(spread, journal))
-        .containsExactly(Symbol.VERSION);
+    assertThat(seen.before(spread, journal)).containsExactly(Symbol.VERSION);
     assertThat(seen.before(updated, journal)).containsExactly(Symbol.VERSION);
     assertThat(seen.before(idle, journal)).isEmpty();
   }

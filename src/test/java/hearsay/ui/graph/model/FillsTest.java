@@ -1,9 +1,5 @@
 package hearsay.ui.graph.model;
 
-import hearsay.journal.description.Description.Cell;
-import hearsay.journal.file.RecordingFile;
-import java.nio.file.Path;
-import hearsay.run.PlayedStory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.engine.crdt.ActorId;
@@ -13,13 +9,17 @@ import hearsay.engine.protocol.Message;
 import hearsay.engine.protocol.PeerAddress;
 import hearsay.journal.RandomStory;
 import hearsay.journal.Story;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.JournalEvent;
+import hearsay.journal.file.RecordingFile;
 import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.NodeSnapshot;
 import hearsay.journal.verdict.Lag;
+import hearsay.run.PlayedStory;
 import hearsay.ui.model.presentation.Concealed;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +62,8 @@ class FillsTest {
           OPERATIONS_CAUSAL, nodes 3; n1+1>m1; m1>n2; n2+1>m2; m2>n3, #. ## ..
           PN, nodes 3; topology line; gossip push; n1+1; round, # # .
           """)
-  void cardHasOneBandForEachAuthorSinceTheNodesAgreed(Rule rule, String story, String cards) throws Exception {
+  void cardHasOneBandForEachAuthorSinceTheNodesAgreed(Rule rule, String story, String cards)
+      throws Exception {
     assertThat(picture(PlayedStory.of(rule, story).latest())).isEqualTo(cards);
   }
 
