@@ -1,5 +1,8 @@
 package hearsay.ui.export.page;
 
+import java.util.Locale;
+import hearsay.ui.draw.Argb;
+import hearsay.ui.graph.model.Fill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.ShortNames;
@@ -37,7 +40,7 @@ class CardDrawingTest {
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
         new CardState(
-            "1002", "", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "1002", "", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
 
     var face = drawing(size, width, height, List.of("n1")).face(state);
 
@@ -51,7 +54,7 @@ class CardDrawingTest {
     var content = new CardContent(List.of(row), null, "", 0, 0);
     var state =
         new CardState(
-            "7", "v4", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "7", "v4", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
 
     assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
         .containsExactly("7", "v4");
@@ -65,7 +68,7 @@ class CardDrawingTest {
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
         new CardState(
-            "3", "", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "3", "", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
     var drawing = drawing(size, width, 80, List.of("New York", "Oslo"));
 
     assertThat(Stream.of(drawing.name("New York", 0), drawing.face(state)))
@@ -80,7 +83,7 @@ class CardDrawingTest {
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
         new CardState(
-            "5", "", content, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "5", "", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
 
     assertThat(texts(drawing(CardSize.SMALL, 107, 60, names).face(state)))
         .containsSubsequence("NY", "SP", "Fra", "Lis", "Oslo");
@@ -92,10 +95,26 @@ class CardDrawingTest {
     var none = new CardContent(List.of(), null, "", 0, 0);
     var state =
         new CardState(
-            "", "", none, "", "down", "", GossipRole.NONE, true, false, false, "disk erased", true);
+            "", "", none, Fill.BLANK, "", "down", "", GossipRole.NONE, true, false, false, "disk erased", true);
 
     assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
         .containsOnlyOnce("disk erased");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FULL, 160, 100", "SMALL, 110, 56", "TINY, 12, 12"})
+  void aCardHasTheColoursOfTheBandsThatItHolds(CardSize size, double width, double height) {
+    var bands = List.of(new Fill.Band(0, Fill.FULL), new Fill.Band(1, 0), new Fill.Band(2, 3));
+    var none = new CardContent(List.of(), null, "", 0, 0);
+    var state =
+        new CardState("2", "", none, new Fill(bands, false), "", "", "", GossipRole.NONE, false, false, false, "", false);
+
+    var svg = String.join("", drawing(size, width, height, List.of("n1")).face(state));
+
+    assertThat(bands)
+        .map(it -> Argb.css(PagePictures.PALETTE.band(it.colour())).toUpperCase(Locale.ROOT))
+        .map(svg::contains)
+        .containsExactly(true, false, true);
   }
 
   private static CardDrawing drawing(
