@@ -1,20 +1,20 @@
 package hearsay.ui.export.page;
 
-import java.util.Locale;
-import hearsay.ui.draw.Argb;
-import hearsay.ui.graph.model.Fill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import hearsay.base.text.ShortNames;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Description.Kind;
 import hearsay.journal.description.Description.Row;
+import hearsay.ui.draw.Argb;
 import hearsay.ui.graph.model.CardContent;
 import hearsay.ui.graph.model.CardFit;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardSize;
+import hearsay.ui.graph.model.Fill;
 import hearsay.ui.graph.model.GossipRole;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,19 @@ class CardDrawingTest {
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
         new CardState(
-            "1002", "", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "1002",
+            "",
+            content,
+            Fill.BLANK,
+            "",
+            "",
+            "",
+            GossipRole.NONE,
+            false,
+            false,
+            false,
+            "",
+            false);
 
     var face = drawing(size, width, height, List.of("n1")).face(state);
 
@@ -54,7 +66,19 @@ class CardDrawingTest {
     var content = new CardContent(List.of(row), null, "", 0, 0);
     var state =
         new CardState(
-            "7", "v4", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "7",
+            "v4",
+            content,
+            Fill.BLANK,
+            "",
+            "",
+            "",
+            GossipRole.NONE,
+            false,
+            false,
+            false,
+            "",
+            false);
 
     assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
         .containsExactly("7", "v4");
@@ -68,7 +92,19 @@ class CardDrawingTest {
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
         new CardState(
-            "3", "", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "3",
+            "",
+            content,
+            Fill.BLANK,
+            "",
+            "",
+            "",
+            GossipRole.NONE,
+            false,
+            false,
+            false,
+            "",
+            false);
     var drawing = drawing(size, width, 80, List.of("New York", "Oslo"));
 
     assertThat(Stream.of(drawing.name("New York", 0), drawing.face(state)))
@@ -83,7 +119,19 @@ class CardDrawingTest {
     var content = new CardContent(List.of(new Row(Kind.ENTRIES, "", "", cells)), null, "", 0, 0);
     var state =
         new CardState(
-            "5", "", content, Fill.BLANK, "", "", "", GossipRole.NONE, false, false, false, "", false);
+            "5",
+            "",
+            content,
+            Fill.BLANK,
+            "",
+            "",
+            "",
+            GossipRole.NONE,
+            false,
+            false,
+            false,
+            "",
+            false);
 
     assertThat(texts(drawing(CardSize.SMALL, 107, 60, names).face(state)))
         .containsSubsequence("NY", "SP", "Fra", "Lis", "Oslo");
@@ -95,7 +143,19 @@ class CardDrawingTest {
     var none = new CardContent(List.of(), null, "", 0, 0);
     var state =
         new CardState(
-            "", "", none, Fill.BLANK, "", "down", "", GossipRole.NONE, true, false, false, "disk erased", true);
+            "",
+            "",
+            none,
+            Fill.BLANK,
+            "",
+            "down",
+            "",
+            GossipRole.NONE,
+            true,
+            false,
+            false,
+            "disk erased",
+            true);
 
     assertThat(texts(drawing(size, width, height, List.of("n1")).face(state)))
         .containsOnlyOnce("disk erased");
@@ -107,7 +167,20 @@ class CardDrawingTest {
     var bands = List.of(new Fill.Band(0, Fill.FULL), new Fill.Band(1, 0), new Fill.Band(2, 3));
     var none = new CardContent(List.of(), null, "", 0, 0);
     var state =
-        new CardState("2", "", none, new Fill(bands, false), "", "", "", GossipRole.NONE, false, false, false, "", false);
+        new CardState(
+            "2",
+            "",
+            none,
+            new Fill(bands, false),
+            "",
+            "",
+            "",
+            GossipRole.NONE,
+            false,
+            false,
+            false,
+            "",
+            false);
 
     var svg = String.join("", drawing(size, width, height, List.of("n1")).face(state));
 
