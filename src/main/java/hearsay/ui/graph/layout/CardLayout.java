@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /// The layout that picks card positions and the largest of the [CardSizes] that fits without
@@ -194,15 +195,57 @@ public record CardLayout(
 
   /// Returns the cards relative to the part's area; empty if they do not fit.
   private static Optional<List<Box>> place(Part part, CardMetrics metrics) {
+    // Most shapes leave room for the docks anyway, and have longer links without wider gaps.
+    return DoubleStream.of(gap(metrics), Math.max(gap(metrics), rowGap(metrics)))
+        .distinct()
+        .mapToObj(rowGap -> place(part, metrics, rowGap))
+        .flatMap(Optional::stream)
+        .findFirst();
+  }
+
+  private static Optional<List<Box>> place(Part part, CardMetrics metrics, double rowGap) {
     var gap = gap(metrics);
     var area = new Box(0, 0, part.area().width(), part.area().height());
     var inner = area.grown(-margin(area));
-    var cell = new Box(0, 0, metrics.width() + gap, metrics.height() + gap);
+    var cell = new Box(0, 0, metrics.width() + gap, metrics.height() + rowGap);
+    // The wider gap lies only between the cards. The lowest ones then move up for their docks.
+    var top = inner.y() - (rowGap - gap) / 2;
+    var height = inner.height() + rowGap - gap;
     var boxes =
-        part.shape().centers(part.names().size(), inner.width(), inner.height(), cell).stream()
-            .map(at -> box(area, new Point(inner.x() + at.x(), inner.y() + at.y()), metrics))
+        part.shape().centers(part.names().size(), inner.width(), height, cell).stream()
+            .map(at -> box(area, new Point(inner.x() + at.x(), top + at.y()), metrics))
             .toList();
-    return Optional.of(boxes).filter(_ -> isClear(boxes, area, gap / 2));
+    return Optional.of(boxes)
+        .filter(_ -> metrics.height() + metrics.dockHeight() + margin(area) / 2 <= area.height())
+        .filter(_ -> isClear(boxes, area, gap / 2) && haveDocks(boxes, metrics));
+  }
+
+  /// The least distance from a card to one below it. A full card may have a lasting badge.
+  private static double rowGap(CardMetrics metrics) {
+    var badge = metrics.size() == CardSize.FULL ? CardPlan.BADGE_HEIGHT_EM * metrics.em() : 0;
+    return metrics.dockHeight() + badge;
+  }
+
+  /// Whether no card stands in the dock of another, but for a pixel that rounding may take.
+  static boolean haveDocks(Collection<Box> cards, CardMetrics metrics) {
+    var below = rowGap(metrics) - 1;
+    return below <= 0
+        || Clearance.areApart(
+            cards.stream()
+                .map(it -> new Box(it.x(), it.y(), it.width(), it.height() + below))
+                .toList(),
+            0);
+  }
+
+  /// Moves cards apart, so that each keeps its dock within an area.
+  static List<Box> separate(
+      List<Box> cards, List<Boolean> isPinned, Box area, double gap, CardMetrics metrics) {
+    double dock = metrics.dockHeight();
+    var docked =
+        cards.stream().map(it -> new Box(it.x(), it.y(), it.width(), it.height() + dock)).toList();
+    return Separation.separate(docked, isPinned, area.width(), area.height(), gap).stream()
+        .map(it -> new Box(it.x(), it.y(), metrics.width(), metrics.height()))
+        .toList();
   }
 
   /// Moves the dragged cards to their positions, and pushes the others out of their way.
@@ -221,13 +264,15 @@ public record CardLayout(
     }
     var isPinned = part.names().stream().map(positions::containsKey).toList();
     var gap = Math.min(gap(metrics), 8);
-    var placed = Separation.separate(boxes, isPinned, own.width(), own.height(), gap);
+    var placed = separate(boxes, isPinned, own, gap, metrics);
     return Optional.of(placed).filter(_ -> isClear(placed, own, 2));
   }
 
   private static Box box(Box area, Point center, CardMetrics metrics) {
+    double margin = margin(area) / 2;
     return Box.around(center, metrics.width(), metrics.height())
-        .clampedTo(area.width(), area.height(), margin(area) / 2);
+        .clampedTo(
+            area.width(), area.height() - Math.max(0, metrics.dockHeight() - margin), margin);
   }
 
   private static double margin(Box area) {

@@ -5,7 +5,6 @@ import hearsay.ui.draw.TextSize;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Clearance;
 import hearsay.ui.graph.geometry.Point;
-import hearsay.ui.graph.geometry.Separation;
 import hearsay.ui.graph.model.CardPlan;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,16 +92,18 @@ final class StableLayout {
             .map(at ->
                 new Point(at.x() * to.width() / from.width(), at.y() * to.height() / from.height()))
             .map(at -> Box.around(at, metrics.width(), metrics.height()))
-            .map(box -> box.clampedTo(to.width(), to.height(), MARGIN))
+            .map(box -> box.clampedTo(to.width(), to.height() - metrics.dockHeight(), MARGIN))
             .toList();
     var isPinned = names.stream().map(dragged::containsKey).toList();
-    var placed = Separation.separate(scaled, isPinned, to.width(), to.height(), GAP);
+    var placed =
+        CardLayout.separate(scaled, isPinned, new Box(0, 0, to.width(), to.height()), GAP, metrics);
     var boxes = new LinkedHashMap<String, Box>();
     names.forEach(name -> boxes.put(name, placed.get(boxes.size())));
     return Optional.of(new CardPlan(metrics, boxes));
   }
 
   private static boolean fits(CardPlan plan) {
-    return Clearance.areApart(List.copyOf(plan.boxes().values()), 1);
+    var cards = List.copyOf(plan.boxes().values());
+    return Clearance.areApart(cards, 1) && CardLayout.haveDocks(cards, plan.metrics());
   }
 }

@@ -26,6 +26,11 @@ public record CardMetrics(
   /// The height of a node's vector, and of each line of its buffer, in em.
   public static final double BUFFER_LINE_EMS = 1.5;
 
+  /// The height of the room in which messages dock at a card, in em and at least in pixels.
+  private static final double DOCK_EMS = 1.15;
+
+  private static final double LOWEST_DOCK = 15;
+
   public CardMetrics(CardSize size, double em, CardFit fit, double width, double height) {
     this(size, em, fit, width, height, false);
   }
@@ -123,6 +128,12 @@ public record CardMetrics(
 
   public double bufferHeight() {
     return (bufferLines() + 1) * Math.rint(BUFFER_LINE_EMS * em) + 0.25 * em;
+  }
+
+  /// The height that a layout keeps free below the card, for the messages that land on it and for
+  /// their comparisons. A tiny card has no such room.
+  public double dockHeight() {
+    return size == CardSize.TINY ? 0 : Math.max(LOWEST_DOCK, Math.floor(DOCK_EMS * em));
   }
 
   /// The radius of the card's corners. `cards.css` has it too.

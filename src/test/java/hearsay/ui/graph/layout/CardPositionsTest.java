@@ -137,7 +137,9 @@ class CardPositionsTest {
 
     var card = shown(split).box("n1");
     assertThat(island.contains(card)).isTrue();
-    assertThat(new Point(card.x(), card.bottom()).distance(island.corners().getLast()))
+    assertThat(
+            new Point(card.x(), card.bottom() + plan.metrics().dockHeight())
+                .distance(island.corners().getLast()))
         .isLessThan(12);
     assertThat(shown(GraphWorld.mesh(5))).isEqualTo(usual);
     assertThat(dragged.get("n1")).containsExactly(0.9, 0.1);

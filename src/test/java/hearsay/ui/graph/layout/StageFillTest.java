@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StageFillTest {
   private static final TextSize LECTURE = TextSize.of(DetailLevel.LECTURE, false, 1);
 
-  /// The fraction of the stage's width and height that the picture spans.
+  /// The fraction of the stage's width and height that the cards and their docks span.
   private static final double MIN_SPAN = 0.85;
 
   /// The fractions of the whole stage, and of half of it, that the cards cover.
@@ -45,7 +45,9 @@ class StageFillTest {
         var plan = plan(stage, count, LECTURE, form);
         var boxes = plan.boxes().values();
         var right = boxes.stream().mapToDouble(Box::right).max().orElseThrow();
-        var bottom = boxes.stream().mapToDouble(Box::bottom).max().orElseThrow();
+        var bottom =
+            boxes.stream().mapToDouble(Box::bottom).max().orElseThrow()
+                + plan.metrics().dockHeight();
         var across = (right - boxes.stream().mapToDouble(Box::x).min().orElseThrow());
         var down = (bottom - boxes.stream().mapToDouble(Box::y).min().orElseThrow());
         var spans = List.of(across / stage.width(), down / stage.height());
@@ -62,6 +64,24 @@ class StageFillTest {
       }
     }
     softly.assertAll();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachCardHasAFreeDockBelowIt(CardForm form) {
+    for (var stage : Stages.ALL) {
+      for (var count : List.of(2, 5, 8, 12, 16)) {
+        var plan = plan(stage, count, LECTURE, form);
+        for (var card : plan.boxes().values()) {
+          var dock = new Box(card.x(), card.bottom(), card.width(), plan.metrics().dockHeight());
+
+          assertThat(dock.bottom()).as(describe(stage, plan)).isLessThan(stage.height() + 1);
+          assertThat(dock.grown(-1).overlapArea(plan.boxes().values()))
+              .as(describe(stage, plan))
+              .isZero();
+        }
+      }
+    }
   }
 
   /// Among more than six cards, neighbours stand close, but most links cross the ring.
