@@ -1,7 +1,6 @@
 package hearsay.ui.graph.flight;
 
 import hearsay.base.text.ShortNames;
-import hearsay.engine.crdt.ActorId;
 import hearsay.engine.crdt.Tally;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
@@ -9,15 +8,11 @@ import hearsay.journal.event.NodeNames;
 import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landing.Outcome;
 import hearsay.journal.landing.LandingWords;
-import hearsay.journal.landing.Landings;
 import hearsay.journal.landing.SlotComparison;
-import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.presentation.Concealed;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// What is drawn of a [Landing], in any layout.
 ///
@@ -25,8 +20,7 @@ import java.util.stream.Stream;
 /// @param content one cell for each of the `comparisons`, if there are any
 /// @param words what came of a message without comparisons; empty until it has ended
 /// @param replaced the updates that fall out of the receiver's card, such as "+1"; may be empty
-/// @param hasSigns whether the results of the comparisons may be shown
-/// @param isCrowded whether other messages dock at other slots of the card at the same time
+/// @param stacked how many messages it stands for; 0 if a stack on its link stands for it
 public record Token(
     Landing landing,
     String title,
@@ -34,8 +28,7 @@ public record Token(
     List<SlotComparison> comparisons,
     String words,
     String replaced,
-    boolean hasSigns,
-    boolean isCrowded,
+    int stacked,
     ShortNames names) {
   /// The most entries that a badge lists between small cards, where links are short.
   private static final int MAX_SMALL_CELLS = 3;
@@ -52,7 +45,7 @@ public record Token(
     var names = replicas.shortNames();
     if (concealed.contains(Concealed.STATE)) {
       var words = landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "";
-      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", false, false, names);
+      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", 1, names);
     }
     var message = landing.message();
     var isQuorum = message.kind().isQuorum();
@@ -82,8 +75,7 @@ public record Token(
         comparisons,
         hasWords || landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "",
         isReplacing ? NodeNames.signed(landing.replaced()) : "",
-        landing.end() != null || !concealed.contains(Concealed.CONCLUSIONS),
-        false,
+        1,
         names);
   }
 
@@ -94,27 +86,11 @@ public record Token(
   /// Returns this token under the name by which it has waited for the user.
   public Token waitedAs(String name) {
     var both = (name + " " + title).strip();
-    return new Token(
-        landing, both, content, comparisons, words, replaced, hasSigns, isCrowded, names);
+    return new Token(landing, both, content, comparisons, words, replaced, stacked, names);
   }
 
-  /// Returns this token as it is drawn together with the other messages of a moment.
-  public Token among(Landings others) {
-    var own = landing.flight();
-    double reach = Motion.DOCKED_SHARE * (own.dueNanos() - own.sentAtNanos());
-    var isShared =
-        Stream.concat(others.moving().stream(), others.ended().stream())
-            .filter(it -> it.link().to().equals(receiver()) && it.outcome() != Outcome.LOST)
-            .filter(it -> !own.waits() && Math.abs(it.flight().dueNanos() - own.dueNanos()) < reach)
-            .anyMatch(it -> !slots(it).equals(slots(landing)));
-    return new Token(
-        landing, title, content, comparisons, words, replaced, hasSigns, isShared, names);
-  }
-
-  private static Set<ActorId> slots(Landing landing) {
-    var slots = new HashSet<ActorId>();
-    PnOperations.carried(landing.message()).forEach((replica, _) -> slots.add(replica));
-    return slots;
+  Token standingFor(int messages) {
+    return new Token(landing, title, content, comparisons, words, replaced, messages, names);
   }
 
   String sender() {
