@@ -21,11 +21,17 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The ends of the messages that land: the last part of each [Motion], and the marks that stay.
+/// The ends of the messages that land: the last part of each [Motion], and the marks that follow.
 /// JavaFX thread only.
 final class LandingLayer {
   /// The part of the aftermath in which a card's total rolls.
   private static final double ROLL = 0.22;
+
+  /// How long a comparison stands while the clock runs, and how long it then fades. It is gone
+  /// within [hearsay.ui.model.pulse.PulseRate#FADE_NANOS], so that it needs no frame of its own.
+  private static final long READING_NANOS = 2_100_000_000L;
+
+  private static final long FADING_NANOS = 300_000_000;
 
   private List<Token> ended = List.of();
   private @Nullable LandingMarks marks;
@@ -61,8 +67,16 @@ final class LandingLayer {
 
   /// Returns the time of a token's [Motion].
   private double time(Token token) {
-    long since = wallNanos - Objects.requireNonNull(token.landing().end()).wallMillis() * 1_000_000;
-    return 1 + Math.max(0, (double) since / Motion.AFTERMATH_NANOS);
+    return 1 + Math.max(0, (double) age(token, wallNanos) / Motion.AFTERMATH_NANOS);
+  }
+
+  private static long age(Token token, long wallNanos) {
+    return wallNanos - Objects.requireNonNull(token.landing().end()).wallMillis() * 1_000_000;
+  }
+
+  /// Returns the opacity of a token's comparison while the clock runs, from 0 to 1.
+  static double opacity(Token token, long wallNanos) {
+    return Math.clamp(1 - (double) (age(token, wallNanos) - READING_NANOS) / FADING_NANOS, 0, 1);
   }
 
   private Stream<Token> moving() {

@@ -50,6 +50,7 @@ final class MessageLayer {
   private Landings landings = Landings.NONE;
   private FlightTable flights = FlightTable.EMPTY;
   private GraphPainter painter = new GraphPainter(stage, false);
+  private boolean isFading;
 
   /// What a frame shows beside its messages.
   ///
@@ -86,6 +87,12 @@ final class MessageLayer {
 
   FlightTable flights() {
     return flights;
+  }
+
+  /// Sets whether comparisons fade while the cluster runs by itself. Otherwise they stay until the
+  /// next step.
+  void setFading(boolean isFading) {
+    this.isFading = isFading;
   }
 
   /// Adapts the painters to a new layout. Call [#updateFlights] afterwards.
@@ -159,10 +166,14 @@ final class MessageLayer {
     var marks = ends.marks(stage, taken);
     // The wall clock stands while a message that has waited is on its way.
     ends.setTime(around.isAnimated() && waiting.leaving().isEmpty() ? wallNanos : Long.MAX_VALUE);
+    boolean fades = isFading && !now.snapshot().isPaused() && !now.snapshot().isManual();
     top.draw(surface -> {
-      around.rings().paint(surface, stage);
+      around.rings().paint(surface, stage, marks.boxes());
+      marks.paint(
+          surface,
+          it -> fades ? LandingLayer.opacity(it, wallNanos) : 1,
+          painter.docked(flights, clusterNanos));
       ends.paintAftermath(surface, painter);
-      marks.paint(surface);
       painter.paintTokens(surface, flights, clusterNanos);
       painter.paintRing(surface, flights, marked, clusterNanos);
       LandingLayer.paintLeaving(surface, stage, waiting, now.snapshot(), view);

@@ -3,16 +3,22 @@ package hearsay.ui.graph;
 import hearsay.engine.protocol.MessageKind;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.verdict.Lag;
+import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.flight.LandingStage;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.inside.NodeTimer;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.model.CardSize;
 import hearsay.ui.model.pulse.ShownMoment;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.DoubleStream;
 
 /// The timers of the nodes that are behind their side, and that only anti-entropy can repair.
 ///
@@ -48,26 +54,36 @@ record TimerRings(Map<String, Double> left, boolean isPull) {
     return new TimerRings(left, !now.rule().type().hasHistory());
   }
 
-  /// Draws each ring on the upper right corner of its card.
-  void paint(Surface surface, LandingStage stage) {
-    var plan = stage.plan();
-    var palette = stage.palette();
-    double em = plan.metrics().em();
-    double radius = (isPull ? 1.5 : 0.85) * em;
-    double inset = 0.85 * em - 0.75 * radius; // a larger ring grows outwards, to cover no more
+  /// Draws each ring in the dock of its card, where the repair will land.
+  ///
+  /// @param taken the comparisons, which a ring avoids
+  void paint(Surface surface, LandingStage stage, List<Box> taken) {
     left.forEach((node, part) -> {
-      var card = plan.find(node);
-      if (card != null) {
-        double x = Math.min(card.right() - inset, stage.area().right() - radius - 1);
-        double y = Math.max(card.y() + inset, stage.area().y() + radius + 1);
-        surface.disc(x, y, radius, palette.surface());
-        surface.wedge(x, y, radius, 1 - part, 1, palette.behindEdge());
-        surface.disc(x, y, radius - 0.42 * em, palette.surface());
-        surface.ring(x, y, radius, 1.5, palette.behindEdge());
-        if (isPull) {
-          surface.centred(MessageKind.PULL.name(), x, y, 0.76 * em, true, palette.ink());
-        }
+      if (stage.plan().find(node) != null) {
+        stage.dock(node).ifPresent(it -> paint(surface, stage.palette(), part, it, taken));
       }
     });
+  }
+
+  private void paint(Surface surface, Palette palette, double part, Box dock, List<Box> taken) {
+    double radius = dock.height() / 2;
+    double font = Math.max(11, Math.floor(1.3 * radius));
+    var name = MessageKind.PULL.name();
+    double width = 2 * radius + (isPull ? TextWidth.of(name, font) + radius / 2 : 0);
+    var box =
+        DoubleStream.of(1, 0, 0.5)
+            .mapToObj(it ->
+                new Box(dock.x() + it * (dock.width() - width), dock.y(), width, dock.height()))
+            .min(Comparator.comparingDouble(it -> it.overlapArea(taken)))
+            .orElseThrow();
+    double x = box.x() + radius;
+    double y = box.center().y();
+    box.draw(surface, radius, 0, palette.surface());
+    surface.wedge(x, y, radius, 1 - part, 1, palette.muted());
+    surface.disc(x, y, radius / 2, palette.surface());
+    surface.ring(x, y, radius - 0.75, 1.5, palette.muted());
+    if (isPull) {
+      surface.centred(name, box.center().x() + radius, y, font, true, palette.ink());
+    }
   }
 }

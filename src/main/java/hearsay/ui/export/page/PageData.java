@@ -237,6 +237,9 @@ final class PageData {
     var event = entry.event();
     advanceTo(entry);
     PageWaits.deliveredBy(event, shown).ifPresent(this::deliver);
+    if (PageWaits.isLostBy(event, shown)) {
+      awaitPlaces();
+    }
     landings.add(entry, time.millis());
     inside.add(event, shown, time.millis());
     var before = shown;
@@ -262,10 +265,15 @@ final class PageData {
     }
   }
 
-  /// Holds the run while a waiting message goes into its receiver.
-  private void deliver(InFlightMessage message) {
+  /// Holds the run until each waiting message has been seen to leave its sender.
+  private void awaitPlaces() {
     sample(/* isAtRest= */ false);
     time.hold(Math.max(0, waits.placedMillis() - time.millis()));
+  }
+
+  /// Holds the run while a waiting message goes into its receiver.
+  private void deliver(InFlightMessage message) {
+    awaitPlaces();
     waits.leave(message.frame(), time.millis());
     landings.depart(message, shown, press, time.millis());
     time.hold(PageLandings.DELIVERY_MILLIS);

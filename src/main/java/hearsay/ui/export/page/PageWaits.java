@@ -59,6 +59,14 @@ final class PageWaits {
         : Optional.empty();
   }
 
+  /// Returns whether an event is the loss of a waiting message.
+  static boolean isLostBy(JournalEvent event, ClusterSnapshot before) {
+    return event instanceof JournalEvent.FrameLost lost
+        && Optional.ofNullable(before.flights().get(lost.frame()))
+            .filter(InFlightMessage::waits)
+            .isPresent();
+  }
+
   /// Ends a wait before its delivery, because [PageLandings] draws the message from then on.
   void leave(FrameKey frame, long millis) {
     Objects.requireNonNull(open.get(frame)).untilMillis = millis;

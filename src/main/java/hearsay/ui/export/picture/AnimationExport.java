@@ -323,13 +323,7 @@ final class AnimationExport {
   /// Generates the colours of fading effects. Few of these colours occur in the sampled frames.
   private static int[] fades(Palette palette) {
     var colours =
-        List.of(
-            palette.good(),
-            palette.accent(),
-            palette.cut(),
-            palette.ink(),
-            palette.behind(),
-            palette.behindEdge());
+        List.of(palette.good(), palette.accent(), palette.cut(), palette.ink(), palette.muted());
     var surface = new PixelSurface(FADE_STEPS, colours.size(), 1);
     surface.fill(0, 0, FADE_STEPS, colours.size(), palette.background());
     for (var row = 0; row < colours.size(); row++) {

@@ -24,7 +24,6 @@ public record BadgePainter(Palette palette, double em) {
   private static final double LABEL_SIZE = 0.75;
   private static final double FIGURE_SIZE = 1.35;
   private static final double TITLE_SIZE = 0.9;
-  private static final double SIGN_SIZE = 1.6;
   private static final double BAR_WIDTH = 3.6;
 
   /// The font size of words, and the height of a line of them.
@@ -32,6 +31,16 @@ public record BadgePainter(Palette palette, double em) {
 
   private static final double LINE_HEIGHT = 1.05;
   private static final int MAX_COLUMNS = 3;
+
+  /// The most messages that a stack shows, and the distance between their edges.
+  private static final int MAX_STACKED = 3;
+
+  private static final double STACK_SHIFT = 0.2;
+
+  /// Returns a painter whose titles have a height, in pixels.
+  static BadgePainter ofTitles(Palette palette, double height) {
+    return new BadgePainter(palette, height / TITLE_HEIGHT);
+  }
 
   /// How far the arrowhead extends beyond a message, in pixels.
   double arrowLength() {
@@ -67,7 +76,7 @@ public record BadgePainter(Palette palette, double em) {
   }
 
   /// The least size of a cell's tile.
-  Box tileBounds(Cell cell) {
+  private Box tileBounds(Cell cell) {
     double text =
         Math.max(
             TextWidth.of(cell.label(), font(LABEL_SIZE)),
@@ -99,34 +108,25 @@ public record BadgePainter(Palette palette, double em) {
   }
 
   public void paint(Surface surface, MessageContent content, Box bounds) {
-    paint(surface, content, true, bounds);
-  }
-
-  /// Draws a message that is no longer there.
-  void paintHollow(Surface surface, MessageContent content, Box bounds) {
-    paint(surface, content, false, bounds);
-  }
-
-  private void paint(Surface surface, MessageContent content, boolean isFilled, Box bounds) {
     if (content.cells().isEmpty()) {
       return;
     }
     switch (content.form()) {
       case BAR -> bar(surface, content, bounds.snapped());
-      case LINES -> lines(surface, content, isFilled, bounds.snapped());
+      case LINES -> lines(surface, content, bounds.snapped());
       case GRID -> {
         var places = cells(content, bounds);
         for (int i = 0; i < places.size(); i++) {
-          paintTile(surface, content.cells().get(i), isFilled, places.get(i));
+          paintTile(surface, content.cells().get(i), places.get(i));
         }
       }
     }
   }
 
-  void paintTile(Surface surface, Cell cell, boolean isFilled, Box bounds) {
+  void paintTile(Surface surface, Cell cell, Box bounds) {
     // Text is drawn at whole pixels, and would shake inside a frame that is not.
     var box = bounds.snapped();
-    int ink = frame(surface, box, argb(cell, palette), isFilled);
+    int ink = frame(surface, box, argb(cell, palette), true);
     var at = box.center();
     if (cell.label().isEmpty()) {
       surface.centred(cell.figure(), at.x(), at.y(), figureFont(cell), true, ink);
@@ -143,8 +143,8 @@ public record BadgePainter(Palette palette, double em) {
     return isFilled ? palette.onNode() : argb;
   }
 
-  private void lines(Surface surface, MessageContent content, boolean isFilled, Box box) {
-    int ink = frame(surface, box, argb(content.cells().getFirst(), palette), isFilled);
+  private void lines(Surface surface, MessageContent content, Box box) {
+    int ink = frame(surface, box, argb(content.cells().getFirst(), palette), true);
     double size = font(LINE_SIZE);
     double left = box.x() + PADDING * em;
     double y = box.y() + (PADDING + LINE_HEIGHT) * em / 2;
@@ -179,9 +179,9 @@ public record BadgePainter(Palette palette, double em) {
         center, TextWidth.of(title, font(TITLE_SIZE)) + 2 * PADDING * em, TITLE_HEIGHT * em);
   }
 
-  void paintTitle(Surface surface, String title, Box bounds) {
+  void paintTitle(Surface surface, String title, int argb, Box bounds) {
     var box = bounds.snapped();
-    int ink = frame(surface, box, palette.ink(), false);
+    int ink = frame(surface, box, argb, false);
     surface.centred(title, box.center().x(), box.center().y(), font(TITLE_SIZE), true, ink);
   }
 
@@ -192,19 +192,27 @@ public record BadgePainter(Palette palette, double em) {
     surface.centred(word, box.center().x(), box.center().y(), font(TITLE_SIZE), true, ink);
   }
 
-  /// The room between the two numbers of a comparison, in pixels.
-  double signWidth() {
-    return 0.9 * SIGN_SIZE * em;
+  /// Draws the edges of the messages that lie under the one in `bounds`.
+  void paintStack(Surface surface, Cell cell, int messages, Box bounds) {
+    for (int depth = Math.min(MAX_STACKED, messages) - 1; depth > 0; depth--) {
+      double shift = Math.rint(STACK_SHIFT * em) * depth;
+      frame(surface, bounds.snapped().moved(shift, -shift), argb(cell, palette), true);
+    }
   }
 
-  /// Draws the ground of a comparison, with the sign in its middle.
-  void paintPlate(Surface surface, String sign, boolean isTie, Box pair) {
-    var box = pair.grown(0.2 * em).snapped();
-    int ink = isTie ? palette.cutText() : palette.ink();
-    box.draw(surface, 1.6 * CORNER * em, 0, palette.surface());
-    box.draw(surface, 1.6 * CORNER * em, 2, ink);
+  /// Draws one line of a message that has docked, or of its comparison.
+  ///
+  /// @param font in pixels
+  void paintLine(
+      Surface surface, String text, double font, int argb, boolean isFilled, Box bounds) {
+    var box = bounds.snapped();
+    double corner = 0.25 * box.height();
+    box.draw(surface, corner, 0, isFilled ? argb : palette.surface());
+    if (!isFilled) {
+      box.grown(-0.75).draw(surface, corner, 1.5, argb);
+    }
     var at = box.center();
-    surface.centred(sign, at.x(), at.y() - 0.1 * em, font(SIGN_SIZE), true, ink);
+    surface.centred(text, at.x(), at.y(), font, true, isFilled ? palette.onNode() : argb);
   }
 
   /// Draws the arrowhead of a message that travels along `link`.

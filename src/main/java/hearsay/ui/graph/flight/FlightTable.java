@@ -2,6 +2,7 @@ package hearsay.ui.graph.flight;
 
 import static java.util.Objects.requireNonNull;
 
+import hearsay.engine.crdt.ActorId;
 import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.FrameKey;
@@ -24,6 +25,8 @@ import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +46,7 @@ public final class FlightTable {
   /// The minimum transit time of a message drawn as a dot. A faster message makes its link flash.
   static final long SHORTEST_SHOWN_NANOS = 50_000_000;
 
-  /// The number of messages that land above which only the told one is a token.
+  /// The number of stacks of landing messages above which only the told one is a token.
   private static final int MAX_TOKENS = 48;
 
   /// The fraction of its link over which a redundant message fades in, and fades out again once its
@@ -52,7 +55,7 @@ public final class FlightTable {
 
   /// The times of a [Motion] at which held messages stand on a link, the latest first. The first is
   /// used only if a message comes the other way.
-  private static final List<Double> LEADS = List.of(0.2, 0.36, 0.48, 0.58);
+  static final List<Double> LEADS = List.of(0.2, 0.36, 0.48, 0.58);
 
   public static final FlightTable EMPTY = new FlightTable(List.of());
 
@@ -108,7 +111,7 @@ public final class FlightTable {
           .filter(it -> hasRoom || landings.isTold(it.frame()))
           // The arrows of a round show which calls were lost.
           .filter(it -> it.outcome() != Landing.Outcome.LOST || !now.rounds().isOn())
-          .map(it -> token(it, replicas).among(landings))
+          .map(it -> token(it, replicas))
           .toList();
     }
 
@@ -217,25 +220,55 @@ public final class FlightTable {
     var plan = view.plan();
     var isNamed = view.shown().areNamed();
     var areTiny = plan.metrics().size() == CardSize.TINY;
-    var wanted = new ArrayList<Landing>();
-    if (!areTiny && landings.moving().size() <= MAX_TOKENS) {
-      wanted.addAll(landings.moving());
+    double hopNanos = snapshot.hopNanos() * snapshot.clockRate();
+    var stacks = areTiny ? List.<List<Landing>>of() : stacks(landings, hopNanos);
+    var wanted = new ArrayList<List<Landing>>();
+    if (!areTiny && stacks.size() <= MAX_TOKENS) {
+      wanted.addAll(stacks);
     } else if (isNamed || !areTiny || (!plan.islands().isEmpty() && !snapshot.rounds().isOn())) {
-      landings.told().filter(it -> it.end() == null).ifPresent(wanted::add);
+      landings.told().filter(it -> it.end() == null).map(List::of).ifPresent(wanted::add);
     }
     Optional.ofNullable(view.shown().selected())
         .filter(_ -> isNamed)
         .map(snapshot.flights()::get)
         .flatMap(it -> Forecast.of(it, snapshot))
+        .map(List::of)
         .ifPresent(wanted::add);
     if (!wanted.isEmpty()) {
       var replicas = Replicas.of(snapshot);
-      wanted.forEach(
-          it -> tokens.computeIfAbsent(it.frame(), _ -> view.token(it, replicas).among(landings)));
+      for (var stack : wanted) {
+        var newest = view.token(stack.getLast(), replicas);
+        tokens.putIfAbsent(stack.getFirst().frame(), newest.standingFor(stack.size()));
+        stack.forEach(it -> tokens.putIfAbsent(it.frame(), newest.standingFor(0)));
+      }
     }
     // What a message of an imported trace carries is not known.
     tokens.values().removeIf(it -> snapshot.isTraced());
     return tokens;
+  }
+
+  /// Groups the messages that follow each other closely on a link, for the same slots, oldest
+  /// first. A stack moves with its oldest message, and stays docked until its newest has arrived.
+  /// Fixed intervals of time decide, so that no stack changes its place as messages come and go.
+  private static List<List<Landing>> stacks(Landings landings, double hopNanos) {
+    var held = landings.held().stream().map(InFlightMessage::frame).collect(Collectors.toSet());
+    double interval = Math.max(1, Motion.DOCKED_SHARE * hopNanos);
+    var stacks = new LinkedHashMap<Object, List<Landing>>();
+    for (var landing : landings.moving()) {
+      var flight = landing.flight();
+      var slots = new HashSet<ActorId>();
+      PnOperations.carried(landing.message()).forEach((replica, _) -> slots.add(replica));
+      var key =
+          held.contains(landing.frame()) || landing.outcome() == Landing.Outcome.LOST
+              ? landing.frame()
+              : List.of(
+                  landing.link(),
+                  landing.message().kind(),
+                  slots,
+                  (long) (flight.dueNanos() / interval));
+      stacks.computeIfAbsent(key, _ -> new ArrayList<>()).add(landing);
+    }
+    return List.copyOf(stacks.values());
   }
 
   /// Compares dots by stacking order, topmost first. Dots that land come first, and ties go to the

@@ -5,6 +5,7 @@ import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.Highlights;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,6 +82,16 @@ public final class GraphPainter {
       double time = time(flights, dot, clusterNanos);
       motion(flights, dot, clusterNanos).ifPresent(it -> it.paint(surface, time));
     }
+  }
+
+  /// Returns the places of the messages that are in a dock, or about to be.
+  public List<Box> docked(FlightTable flights, long clusterNanos) {
+    var boxes = new ArrayList<Box>();
+    for (int dot = 0; dot < flights.size(); dot++) {
+      double time = time(flights, dot, clusterNanos);
+      motion(flights, dot, clusterNanos).ifPresent(it -> boxes.addAll(it.docked(time)));
+    }
+    return boxes;
   }
 
   private static double time(FlightTable flights, int dot, long clusterNanos) {

@@ -7,6 +7,7 @@ import hearsay.ui.graph.model.CardPlan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The layout in which messages land. The window, pictures and the web page all get their [Motion]s
@@ -22,6 +23,15 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
   private static final double AREA_EMS = 24;
 
   private static final double MAX_SCALE = 1.35;
+
+  /// The part of a dock's height that stays free between it and its card.
+  private static final double DOCK_GAP = 0.1;
+
+  /// The height of a dock where there is more room than the layout must keep.
+  private static final double ROOMY_DOCK_EMS = 1.45;
+
+  /// The smallest font size in a dock, in pixels.
+  static final double MIN_FONT = 11;
 
   /// Returns the motion of a message, unless one of its nodes has no card.
   ///
@@ -40,6 +50,65 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
     return new BadgePainter(palette, Math.clamp(area.height() / AREA_EMS, em(), MAX_SCALE * em()));
   }
 
+  /// Returns the strip in which messages dock at a card and leave their comparisons. It lies below
+  /// the card and its label, or above them if the label leaves no room. An opened card has it above
+  /// if possible, where its slots are. Empty if either place would cover something.
+  public Optional<Box> dock(String node) {
+    var metrics = plan.metrics(node);
+    double height = metrics.dockHeight();
+    if (height == 0) {
+      return Optional.empty();
+    }
+    var card = outline(node);
+    double roomy = Math.floor(ROOMY_DOCK_EMS * metrics.em());
+    var heights = roomy > height && isRoomy(roomy) ? List.of(roomy, height) : List.of(height);
+    return Stream.of(metrics.isOpened(), !metrics.isOpened())
+        .flatMap(isAbove -> heights.stream().map(it -> strip(card, it, isAbove)))
+        .filter(this::isFree)
+        .findFirst();
+  }
+
+  private static Box strip(Box card, double height, boolean isAbove) {
+    double gap = Math.rint(DOCK_GAP * height);
+    return new Box(
+        card.x(), isAbove ? card.y() - height : card.bottom() + gap, card.width(), height - gap);
+  }
+
+  /// Whether all cards have room for docks of a height, so that these look alike.
+  private boolean isRoomy(double height) {
+    var cards = plan.boxes().values();
+    return cards.stream()
+        .map(it -> strip(it, height, plan.metrics().isOpened()))
+        .allMatch(it -> area.contains(it) && it.overlapArea(cards) == 0);
+  }
+
+  /// Returns the font size at which a text of some `ems` takes at most `width` pixels of a dock, or
+  /// else [#MIN_FONT].
+  static double font(double ems, Box dock, double width) {
+    return Math.max(MIN_FONT, Math.floor(Math.min(0.86 * dock.height(), width / ems)));
+  }
+
+  /// Whether a box lies in the area, and covers no card, label or heading by more than rounding
+  /// explains.
+  boolean isFree(Box box) {
+    var inner = box.grown(-1.5);
+    // No label reaches further from its card than this.
+    var near = inner.grown(3 * plan.metrics().em());
+    return area.contains(inner)
+        && plan.islands().stream().noneMatch(it -> it.heading().overlaps(inner))
+        && plan.boxes().entrySet().stream()
+            .filter(it -> it.getValue().overlaps(near))
+            .noneMatch(it -> outline(it.getKey()).overlaps(inner));
+  }
+
+  /// Returns the bounds of a card with the labels above and below it.
+  Box outline(String node) {
+    var _ = slots.of(node, null); // lays out a card that has just changed
+    var card = plan.box(node);
+    double top = slots.ceiling(node, card.y());
+    return new Box(card.x(), top, card.width(), Math.max(card.bottom(), slots.floor(node)) - top);
+  }
+
   /// Moves a box into the area, with room for a frame at its sides.
   Box inside(Box box) {
     var local = box.moved(-area.x(), -area.y());
@@ -48,25 +117,21 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
     return new Box(area.x() + x, area.y() + y, box.width(), box.height());
   }
 
-  /// Moves boxes sideways, keeping their order, so that they neither overlap nor leave the area.
-  List<Box> inRow(List<Box> wanted, double gap) {
+  /// Moves boxes sideways, keeping their order, so that they neither overlap nor leave `room`. If
+  /// they are too wide for it, they stand out on both sides.
+  static List<Box> inRow(List<Box> wanted, double gap, Box room) {
+    double spare = room.width() + gap - wanted.stream().mapToDouble(it -> it.width() + gap).sum();
+    double left = room.x() + Math.min(0, spare) / 2;
+    double right = room.right() - Math.min(0, spare) / 2;
     var row = new ArrayList<Box>();
-    double pushed = 0;
     for (var box : wanted) {
-      double dx = row.isEmpty() ? 0 : Math.max(0, row.getLast().right() + gap - box.x());
-      row.add(box.moved(dx, 0));
-      pushed += dx;
+      row.add(box.moved(Math.max(0, left - box.x()), 0));
+      left = row.getLast().right() + gap;
     }
-    double back = pushed / Math.max(1, row.size());
-    if (row.isEmpty()) {
-      return List.copyOf(row);
+    for (int i = row.size() - 1; i >= 0; i--) {
+      row.set(i, row.get(i).moved(Math.min(0, right - row.get(i).right()), 0));
+      right = row.get(i).x() - gap;
     }
-    var first = row.getFirst();
-    var whole =
-        new Box(first.x() - back, first.y(), row.getLast().right() - first.x(), first.height());
-    var placed = inside(whole);
-    return row.stream()
-        .map(it -> it.moved(placed.x() - first.x(), placed.y() - first.y()))
-        .toList();
+    return List.copyOf(row);
   }
 }

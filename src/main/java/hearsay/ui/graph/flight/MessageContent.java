@@ -45,6 +45,16 @@ public record MessageContent(List<Cell> cells, Form form) {
     cells = List.copyOf(cells);
   }
 
+  /// Returns each cell as it reads on the badge. A bar has no text.
+  List<String> texts() {
+    return cells.stream()
+        .filter(_ -> form != Form.BAR)
+        .map(it ->
+            form == Form.GRID ? it.label() + " " + it.figure() : it.figure() + " " + it.label())
+        .map(String::strip)
+        .toList();
+  }
+
   /// Returns the badge for a message.
   ///
   /// @param maxCells the number of entries above which a stacked bar is drawn. Unless a whole row

@@ -1,23 +1,22 @@
 package hearsay.ui.graph.flight;
 
-import hearsay.journal.description.Description.Cell;
 import hearsay.journal.landing.Landing.Outcome;
-import hearsay.journal.landing.SlotComparison;
 import hearsay.ui.draw.Surface;
+import hearsay.ui.draw.TextWidth;
 import hearsay.ui.graph.flight.Sprite.Keyframe;
 import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The one motion of a message that lands. Each entry lifts from its slot, travels on the link and
-/// docks beside the same slot of the receiver, where the two numbers are compared. The larger takes
-/// the slot, and the other falls out or bounces off.
+/// docks outside the receiver's card, below the same slot and at its width. A larger number then
+/// takes the slot, and any other bounces off. A whole state or an operation docks as one line.
 ///
 /// Time runs from 0, when the message is sent, to 1, when the journal records its arrival. What
 /// follows ends at [#END].
@@ -25,7 +24,7 @@ public final class Motion {
   /// The time at which a message that has waited on its link begins to move.
   public static final double WAITED = 0.35;
 
-  /// The time of a message that is overdue, so that it waits at its slot.
+  /// The time of a message that is overdue, so that it waits in its dock.
   public static final double OVERDUE = 0.999;
 
   public static final double END = 2;
@@ -41,15 +40,26 @@ public final class Motion {
 
   private static final double DOCKED = 0.68;
 
-  /// When the message takes its slot or bounces off, so that both are seen before their result.
-  private static final double DECIDED = 0.9;
+  /// When a message that changes nothing knocks at the card, from which it is back at time 1.
+  private static final double KNOCKED = 0.9;
 
-  /// The part of a hop for which a message takes room on its receiver's card.
+  /// When a message has taken its slot, and when one that has bounced off is gone.
+  private static final double TAKEN = 1.2;
+
+  private static final double BOUNCED = 1.3;
+
+  /// The part of a hop for which a message is docked.
   static final double DOCKED_SHARE = 1 - DOCKED;
 
-  /// The most comparisons that stand side by side with their signs. More entries, and those of
-  /// several messages, each dock under their slot.
-  private static final int MAX_PAIRS = 2;
+  /// The number of places on a link that are tried for a message, and the most steps to its side.
+  private static final int PLACES = 24;
+
+  private static final int SIDESTEPS = 12;
+
+  /// The widest docked entry, in the height of its dock.
+  private static final double WIDEST_ENTRY = 2.4;
+
+  private static final String SEPARATOR = " · ";
 
   private final Token token;
   private final LandingStage stage;
@@ -58,6 +68,13 @@ public final class Motion {
   private final Box body;
   private final List<Keyframe> travel;
   private @Nullable List<Sprite> built;
+  private @Nullable List<Line> lines;
+
+  /// An entry or a whole message in its dock.
+  ///
+  /// @param font in pixels
+  /// @param slot where it goes if the receiver takes it
+  private record Line(String text, double font, int argb, Box box, Point slot, boolean isTaken) {}
 
   /// @param waitedAt where the message has waited on its link, or null if it comes from its sender
   Motion(Token token, LandingStage stage, Route route, @Nullable Point waitedAt) {
@@ -71,11 +88,8 @@ public final class Motion {
 
   /// The way of the message's centre up to [#AT_CARD].
   private List<Keyframe> travel(@Nullable Point waitedAt) {
-    double inset =
-        Math.min(0.4, Math.min(body.width(), body.height()) / Math.max(1, route.length()));
-    double last = 1 - inset;
-    double first = waitedAt == null ? inset / 2 : Math.min(last, route.nearestFraction(waitedAt));
-    var way = route.part(first, last);
+    var clear = clearWay();
+    var way = waitedAt == null ? clear : clear.part(clear.nearestFraction(waitedAt), 1);
     var start = waitedAt != null ? waitedAt : slot(token.sender(), 0).center();
     double begin = waitedAt == null ? 0 : WAITED;
     double lift = start.distance(way.start());
@@ -92,6 +106,29 @@ public final class Motion {
     return keys;
   }
 
+  /// Returns the part of the link on which the message covers neither card, so that a pause may
+  /// hold it anywhere. Beside a link that is too short for it, it takes the nearest such way.
+  private Route clearWay() {
+    var cards = List.of(stage.plan().box(token.sender()), stage.plan().box(token.receiver()));
+    var whole = whole();
+    for (int step = 0; step <= SIDESTEPS && route.length() >= 1; step++) {
+      double aside = Math.ceilDiv(step, 2) * (step % 2 == 0 ? -0.5 : 0.5) * whole.height();
+      var lane = step == 0 ? route : route.offset(aside);
+      var places =
+          IntStream.rangeClosed(0, PLACES)
+              .mapToDouble(it -> (double) it / PLACES)
+              .filter(it -> {
+                var box = whole.moved(lane.at(it).x(), lane.at(it).y());
+                return box.overlapArea(cards) == 0 && (aside == 0 || stage.isFree(box));
+              })
+              .summaryStatistics();
+      if (places.getCount() > 0) {
+        return lane.part(places.getMin(), places.getMax());
+      }
+    }
+    return route;
+  }
+
   private Box slot(String node, int index) {
     var comparisons = token.comparisons();
     return stage
@@ -99,14 +136,26 @@ public final class Motion {
         .of(node, comparisons.isEmpty() ? null : comparisons.get(index).offered().replica());
   }
 
-  /// Returns the bounds of the message until it leaves its link to dock.
-  Optional<Box> bounds(double time) {
+  /// The bounds of the message and its title, around the origin.
+  private Box whole() {
     var title = token.title().isEmpty() ? body : titleBounds();
     double width = Math.max(body.width(), title.width());
     double top = Math.min(body.y(), title.y());
-    var whole = new Box(-width / 2, top, width, Math.max(body.bottom(), title.bottom()) - top);
-    var keys = token.content().cells().isEmpty() ? onLink() : travel;
-    return Sprite.at(keys, time).map(key -> whole.moved(key.at().x(), key.at().y()));
+    return new Box(-width / 2, top, width, Math.max(body.bottom(), title.bottom()) - top);
+  }
+
+  /// Returns the bounds of the message until it leaves its link to dock.
+  Optional<Box> bounds(double time) {
+    return Sprite.at(travel, time)
+        .filter(_ -> token.stacked() > 0)
+        .map(key -> whole().moved(key.at().x(), key.at().y()));
+  }
+
+  /// Returns the places that the message takes in its receiver's dock at a time before it arrives.
+  List<Box> docked(double time) {
+    return time < AT_CARD || token.stacked() == 0
+        ? List.of()
+        : lines().stream().map(Line::box).toList();
   }
 
   public void paint(Surface surface, double time) {
@@ -118,44 +167,38 @@ public final class Motion {
   /// Returns the sprites from back to front.
   public List<Sprite> sprites() {
     if (built == null) {
-      built = build();
+      built = token.stacked() == 0 ? List.of() : build();
     }
     return built;
   }
 
   private List<Sprite> build() {
     var sprites = new ArrayList<Sprite>();
-    sprites.add(new Sprite(this::paintLabels, onLink()));
+    var keys = new ArrayList<>(travel);
+    if (lines().isEmpty()) {
+      // Without a dock, the message fades on its way into the card.
+      keys.add(new Keyframe(OVERDUE, stage.plan().box(token.receiver()).center(), 0));
+    }
+    var labelKeys = new ArrayList<>(keys);
+    var first = keys.getFirst();
+    labelKeys.set(0, new Keyframe(first.time(), first.at(), first.time() > 0 ? 1 : 0));
+    sprites.add(new Sprite(this::paintLabels, labelKeys));
     if (token.comparisons().isEmpty()) {
-      sprites.add(wholeMessage());
+      sprites.add(
+          new Sprite(
+              (surface, at) -> badges.paint(surface, token.content(), body.moved(at.x(), at.y())),
+              keys));
     } else {
       var places = badges.cells(token.content(), body);
-      var pairs = pairs();
-      for (int i = 0; i < pairs.size(); i++) {
-        sprites.addAll(pair(i, pairs.get(i)));
-      }
       for (int i = 0; i < places.size(); i++) {
-        sprites.add(entry(i, places.get(i), i < pairs.size() ? pairs.get(i) : null));
+        sprites.add(entry(i, places.get(i), keys));
       }
     }
+    lines().forEach(it -> sprites.add(docking(it)));
     if (!token.replaced().isEmpty()) {
-      sprites.add(replaced());
+      stage.dock(token.receiver()).map(this::replaced).ifPresent(sprites::add);
     }
     return List.copyOf(sprites);
-  }
-
-  /// The title and the arrowhead appear as the message leaves its sender, and go as it docks.
-  private List<Keyframe> onLink() {
-    var keys = new ArrayList<>(travel);
-    keys.set(
-        0,
-        new Keyframe(
-            travel.getFirst().time(),
-            travel.getFirst().at(),
-            travel.getFirst().time() > 0 ? 1 : 0));
-    var isAlone = token.content().cells().isEmpty();
-    keys.add(isAlone ? new Keyframe(1, route.end(), 1) : new Keyframe(DOCKED, route.end(), 0));
-    return keys;
   }
 
   private Box titleBounds() {
@@ -165,151 +208,152 @@ public final class Motion {
 
   private void paintLabels(Surface surface, Point at) {
     var isAlone = token.content().cells().isEmpty();
+    if (!isAlone) {
+      var top = token.content().cells().getFirst();
+      badges.paintStack(surface, top, token.stacked(), body.moved(at.x(), at.y()));
+    }
     if (route.length() >= 1) {
       var shape = (isAlone ? titleBounds() : body).moved(at.x(), at.y());
       badges.paintArrowhead(surface, shape, route.heading(0.5));
     }
     if (!token.title().isEmpty()) {
-      badges.paintTitle(surface, token.title(), titleBounds().moved(at.x(), at.y()));
+      badges.paintTitle(
+          surface, token.title(), stage.palette().ink(), titleBounds().moved(at.x(), at.y()));
     }
-  }
-
-  /// A state or an operation docks on the card, and sinks into it or bounces off.
-  private Sprite wholeMessage() {
-    var keys = new ArrayList<>(travel);
-    var dock =
-        stage
-            .inside(Box.around(slot(token.receiver(), 0).center(), body.width(), body.height()))
-            .center();
-    var outcome = token.landing().outcome();
-    if (outcome == Outcome.HANDLED || token.landing().message().kind().isQuorum()) {
-      keys.addAll(List.of(new Keyframe(1, route.end(), 1), new Keyframe(1.2, route.end(), 0)));
-    } else {
-      keys.addAll(List.of(new Keyframe(DOCKED, dock, 1), new Keyframe(DECIDED, dock, 1)));
-      keys.addAll(
-          outcome == Outcome.TAKEN
-              ? List.of(new Keyframe(1, dock, 1), new Keyframe(1.3, dock, 0))
-              : bounce());
-    }
-    return new Sprite(
-        (surface, at) -> badges.paint(surface, token.content(), body.moved(at.x(), at.y())), keys);
-  }
-
-  private List<Keyframe> bounce() {
-    var outside = travel.getLast().at();
-    return List.of(
-        new Keyframe(1, outside, 1), new Keyframe(1.4, outside, 1), new Keyframe(END, outside, 0));
-  }
-
-  /// Places each pair so that the receiver's number stands on its slot, if there is room.
-  private List<Box> pairs() {
-    int count = token.comparisons().size();
-    var wanted =
-        IntStream.range(0, token.isCrowded() || count > MAX_PAIRS ? 0 : count)
-            .mapToObj(i -> {
-              var tile = tile(i);
-              var slot = slot(token.receiver(), i).center();
-              double width = 2 * tile.width() + badges.signWidth();
-              return new Box(
-                  slot.x() + tile.width() / 2 - width,
-                  slot.y() - tile.height() / 2,
-                  width,
-                  tile.height());
-            })
-            .toList();
-    return stage.inRow(wanted, badges.signWidth() / 2);
-  }
-
-  /// The size that both numbers of a comparison fit into.
-  private Box tile(int index) {
-    var comparison = token.comparisons().get(index);
-    var held = badges.tileBounds(MessageContent.shortened(comparison.held(), token.names()));
-    var offered = badges.cells(token.content(), body).get(index);
-    return new Box(0, 0, Math.max(held.width(), offered.width()), offered.height());
-  }
-
-  /// Returns the plate with the sign, and the receiver's number.
-  private List<Sprite> pair(int index, Box pair) {
-    var comparison = token.comparisons().get(index);
-    var tile = tile(index);
-    var slot = slot(token.receiver(), index).center();
-    var place = new Point(pair.right() - tile.width() / 2, pair.center().y());
-    var sign = token.hasSigns() ? comparison.sign() : "?";
-    var isTie = token.hasSigns() && token.landing().outcome() == Outcome.TIED;
-    var center = pair.center();
-    var plate =
-        new Sprite(
-            (surface, at) ->
-                badges.paintPlate(
-                    surface, sign, isTie, Box.around(at, pair.width(), pair.height())),
-            List.of(
-                new Keyframe(DOCKED - 0.02, center, 0),
-                new Keyframe(DOCKED, center, 1),
-                new Keyframe(DECIDED, center, 1),
-                new Keyframe(DECIDED + 0.02, center, 0)));
-    var keys =
-        new ArrayList<>(
-            List.of(
-                new Keyframe(DOCKED - 0.04, slot, 1),
-                new Keyframe(DOCKED, place, 1),
-                new Keyframe(DECIDED, place, 1)));
-    var below = new Point(slot.x(), stage.slots().floor(token.receiver()) + tile.height() / 2);
-    keys.addAll(
-        isTaken(comparison)
-            ? List.of(
-                new Keyframe(1, new Point(slot.x(), slot.y() + tile.height() / 2), 1),
-                new Keyframe(1.4, below, 0))
-            : List.of(new Keyframe(1, slot, 0)));
-    return List.of(plate, new Sprite(tile(comparison.held(), false, tile), keys));
-  }
-
-  private boolean isTaken(SlotComparison comparison) {
-    return comparison.order() > 0 && token.landing().outcome() == Outcome.TAKEN;
   }
 
   /// @param place the entry's bounds in the message
-  private Sprite entry(int index, Box place, @Nullable Box pair) {
-    var comparison = token.comparisons().get(index);
+  private Sprite entry(int index, Box place, List<Keyframe> message) {
     var offset = place.center();
     var keys = new ArrayList<Keyframe>();
-    travel.forEach(it ->
-        keys.add(
-            new Keyframe(
-                it.time(), new Point(it.at().x() + offset.x(), it.at().y() + offset.y()), 1)));
+    for (var key : message) {
+      var at = new Point(key.at().x() + offset.x(), key.at().y() + offset.y());
+      keys.add(new Keyframe(key.time(), at, key.opacity()));
+    }
     if (keys.getFirst().time() == 0) {
       keys.set(0, new Keyframe(0, slot(token.sender(), index).center(), 1));
     }
-    var own = slot(token.receiver(), index);
-    var slot = own.center();
-    var under = new Point(slot.x(), own.bottom() + place.height() / 2);
-    var dock =
-        pair == null
-            ? stage.inside(Box.around(under, place.width(), place.height())).center()
-            : new Point(pair.x() + tile(index).width() / 2, pair.center().y());
-    keys.addAll(List.of(new Keyframe(DOCKED, dock, 1), new Keyframe(DECIDED, dock, 1)));
-    keys.addAll(isTaken(comparison) ? List.of(new Keyframe(1, slot, 1)) : bounce());
-    return new Sprite(tile(comparison.offered(), true, place), keys);
-  }
-
-  private BiConsumer<Surface, Point> tile(Cell cell, boolean isFilled, Box size) {
-    return (surface, at) ->
-        badges.paintTile(
-            surface,
-            MessageContent.shortened(cell, token.names()),
-            isFilled,
-            Box.around(at, size.width(), size.height()));
-  }
-
-  /// The updates that a higher version has replaced fall out of the card.
-  private Sprite replaced() {
-    var card = stage.plan().box(token.receiver());
-    var from = new Point(card.center().x(), card.y() + Math.min(card.height(), card.width()) / 2);
-    var to = new Point(card.right() - card.width() / 8, stage.slots().floor(token.receiver()));
+    var cell = token.content().cells().get(index);
     return new Sprite(
-        (surface, at) -> badges.paintLoss(surface, token.replaced(), at),
+        (surface, at) ->
+            badges.paintTile(surface, cell, Box.around(at, place.width(), place.height())),
+        keys);
+  }
+
+  /// Returns what docks; nothing if the receiver has no dock.
+  private List<Line> lines() {
+    if (lines == null) {
+      lines =
+          stage
+              .dock(token.receiver())
+              .map(it -> token.comparisons().isEmpty() ? List.of(wholeLine(it)) : entryLines(it))
+              .orElse(List.of());
+    }
+    return lines;
+  }
+
+  /// An entry that has no slot yet docks below the row that will get one.
+  private List<Line> entryLines(Box dock) {
+    var comparisons = token.comparisons();
+    double widest = Math.min(WIDEST_ENTRY * dock.height(), dock.width() / comparisons.size() - 1);
+    var wanted = new ArrayList<Line>();
+    for (int i = 0; i < comparisons.size(); i++) {
+      var comparison = comparisons.get(i);
+      var text = (comparison.isDecrements() ? "−" : "") + comparison.offered().figure();
+      var slot = slot(token.receiver(), i);
+      double width = Math.min(slot.width(), widest);
+      double font = LandingStage.font(TextWidth.of(text, 1) + 0.2, dock, width);
+      var at = new Point(slot.center().x(), dock.center().y());
+      var box = Box.around(at, Math.max(width, TextWidth.of(text, font)), dock.height());
+      int argb = BadgePainter.argb(token.content().cells().get(i), stage.palette());
+      wanted.add(
+          new Line(text, font, argb, box, slot.center(), isTaken() && comparison.order() > 0));
+    }
+    wanted.sort(Comparator.comparingDouble(it -> it.slot.x()));
+    var row = LandingStage.inRow(wanted.stream().map(Line::box).toList(), 1, dock);
+    return IntStream.range(0, row.size())
+        .mapToObj(i -> {
+          var it = wanted.get(i);
+          return new Line(it.text, it.font, it.argb, row.get(i), it.slot, it.isTaken);
+        })
+        .toList();
+  }
+
+  /// The line has as many of the message's cells as fit, or else its title.
+  private Line wholeLine(Box dock) {
+    var cells = token.content().cells();
+    var parts = new ArrayList<>(token.content().texts());
+    if (parts.isEmpty()) {
+      parts.add(
+          token.title().isEmpty()
+              ? MessageContent.name(token.landing().message().kind())
+              : token.title());
+    }
+    double least = Math.max(LandingStage.MIN_FONT, 0.6 * dock.height());
+    while (parts.size() > 1 && least * ems(parts) > dock.width()) {
+      parts.removeLast();
+    }
+    double font = LandingStage.font(ems(parts), dock, dock.width());
+    var text = TextWidth.shortened(String.join(SEPARATOR, parts), font, dock.width());
+    var box = Box.around(dock.center(), Math.min(dock.width(), font * ems(parts)), dock.height());
+    int argb =
+        cells.isEmpty()
+            ? stage.palette().ink()
+            : BadgePainter.argb(cells.getFirst(), stage.palette());
+    return new Line(text, font, argb, box, slot(token.receiver(), 0).center(), isTaken());
+  }
+
+  private static double ems(List<String> parts) {
+    return TextWidth.of(String.join(SEPARATOR, parts), 1) + 0.6;
+  }
+
+  private boolean isTaken() {
+    var outcome = token.landing().outcome();
+    return outcome == Outcome.TAKEN || outcome == Outcome.HANDLED;
+  }
+
+  /// A message is in its dock when it arrives, so that a pause at that time shows it there.
+  private Sprite docking(Line line) {
+    var box = line.box;
+    var dock = box.center();
+    double inward = Math.signum(line.slot.y() - dock.y()) * box.height() / 2;
+    var keys =
+        new ArrayList<>(
+            List.of(
+                new Keyframe(AT_CARD, travel.getLast().at(), 1), new Keyframe(DOCKED, dock, 1)));
+    if (line.isTaken) {
+      keys.add(new Keyframe(1, dock, 1));
+      keys.add(new Keyframe((1 + TAKEN) / 2, dock.toward(line.slot, 0.7), 1));
+      keys.add(new Keyframe(TAKEN, line.slot, 0));
+    } else {
+      keys.add(new Keyframe(KNOCKED, dock, 1));
+      keys.add(new Keyframe((KNOCKED + 1) / 2, new Point(dock.x(), dock.y() + inward / 2), 1));
+      keys.add(new Keyframe(1, dock, 1));
+      keys.add(new Keyframe(BOUNCED, new Point(dock.x(), dock.y() - 2 * inward), 0));
+    }
+    return new Sprite(
+        (surface, at) ->
+            badges.paintLine(
+                surface,
+                line.text,
+                line.font,
+                line.argb,
+                true,
+                Box.around(at, box.width(), box.height())),
+        keys);
+  }
+
+  /// The updates that a higher version has replaced fall out of the card, into the end of its dock.
+  private Sprite replaced(Box dock) {
+    var painter = BadgePainter.ofTitles(stage.palette(), dock.height() - 3);
+    double width = painter.titleBounds(token.replaced(), dock.center()).width();
+    var to = new Point(dock.right() - width / 2, dock.center().y());
+    return new Sprite(
+        (surface, at) -> painter.paintLoss(surface, token.replaced(), at),
         List.of(
-            new Keyframe(1, from, 1),
-            new Keyframe(1.7, to, 1),
-            new Keyframe(END, new Point(to.x(), to.y() + body.height() / 2), 0)));
+            new Keyframe(1, stage.plan().box(token.receiver()).center(), 1),
+            new Keyframe(BOUNCED, to, 1),
+            new Keyframe(1.8, to, 1),
+            new Keyframe(END, to, 0)));
   }
 }

@@ -61,21 +61,23 @@ class LandingPageTest {
   }
 
   @Test
-  void aDeliveredEntryIsComparedAtItsSlotBeforeTheCardChanges() throws Exception {
+  void aDeliveredEntryDocksBelowItsSlotBeforeTheCardChanges() throws Exception {
     browser.open(page, "#step=2");
     browser.value("jump(layout.arrivals.find(it => it.to === 1).since + 600)");
 
-    assertThat(textsOf("landing")).containsSubsequence(">", "n1", "0", "n1", "2");
+    assertThat(textsOf("landing")).containsExactly("2");
     assertThat(browser.texts(".value")).containsExactly("2", "0", "0");
     var middles =
         browser.list(
             """
-            [nodes[1].card.querySelector('.entry rect'), landing.firstChild.children[1]]
+            [nodes[1].card.querySelector('.entry rect'), landing.firstChild.lastChild]
               .map(it => it.getBoundingClientRect())
               .flatMap(it => [it.x + it.width / 2, it.y + it.height / 2]).map(String)
             """);
     var at = middles.stream().mapToDouble(Double::parseDouble).toArray();
-    assertThat(Math.hypot(at[0] - at[2], at[1] - at[3])).isLessThan(3);
+    assertThat(Math.abs(at[0] - at[2])).isLessThan(3);
+    assertThat(at[3]).isGreaterThan(at[1]);
+    assertThat(browser.list(COVERING.formatted(".arriving rect", ".entry rect, .below"))).isEmpty();
   }
 
   @Test
@@ -91,12 +93,20 @@ class LandingPageTest {
 
     browser.value("next()");
     var lost = browser.value("say.lost");
-    assertThat(textsOf("marks")).containsExactly("n1", "2", lost);
+    assertThat(textsOf("marks")).containsExactly("n1 2", lost);
     assertThat(browser.value("graph.ariaLabel")).contains("n3: " + lost);
     assertThat(browser.text("#legend")).contains(lost);
 
     browser.value("next()");
     assertThat(textsOf("marks")).isEmpty();
+  }
+
+  @Test
+  void aMessageThatOnePressSendsAndLosesIsSeenToLeave() throws Exception {
+    browser.open(browser.export("nodes 2\ncaption: Lost\nn1+1>m1; drop m1 to n2"), "#step=1");
+
+    assertThat(browser.value("layout.waits.some(it => it.until - it.since >= data.travel)"))
+        .isEqualTo("true");
   }
 
   @Test

@@ -68,9 +68,9 @@ class MessageBadgeTest {
   }
 
   @Test
-  void theFirstMessageOfABurstIsOnTop() {
+  void ofTwoMessagesOnALinkTheFirstIsOnTop() {
     world.click("n1").send("n1", "n3", HOP);
-    world.click("n1").send("n1", "n3", HOP);
+    world.click("n1").send("n1", "n3", HOP * 3 / 2);
 
     assertThat(texts(svg(flights(world)))).containsExactly("n1", "2", "n1", "1");
   }

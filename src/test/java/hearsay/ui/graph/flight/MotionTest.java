@@ -1,6 +1,7 @@
 package hearsay.ui.graph.flight;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import hearsay.base.text.Texts;
 import hearsay.engine.crdt.ActorId;
@@ -12,6 +13,7 @@ import hearsay.journal.landing.Forecast;
 import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.landing.LandingWords;
+import hearsay.ui.draw.PaintedShapes;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.graph.GraphWorld;
@@ -25,6 +27,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -64,28 +67,34 @@ class MotionTest {
     for (double time = 0.15; time < 0.6; time += 0.05) {
       assertThat(route.distance(motion(token).bounds(time).orElseThrow().center())).isLessThan(1);
     }
-    assertThat(figures(token, COMPARING)).containsExactly("3", ">", "1");
-    assertThat(slots.of("n3", replica).contains(place("1", token, COMPARING))).isTrue();
-    assertThat(slots.of("n3", replica).contains(place("3", token, Motion.OVERDUE))).isTrue();
-    assertThat(place("1", token, 1.2).y()).isGreaterThan(plan.box("n3").bottom());
+    var slot = slots.of("n3", replica);
+    for (double time : List.of(COMPARING, Motion.OVERDUE)) {
+      assertThat(figures(token, time)).containsExactly("3");
+      var tile = PaintedShapes.of(it -> motion(token).paint(it, time)).getFirst().box();
+      assertThat(tile.y()).isGreaterThan(plan.box("n3").bottom());
+      assertThat(tile.x()).isCloseTo(slot.x(), within(1.0));
+      assertThat(tile.width()).isCloseTo(slot.width(), within(1.0));
+    }
+    assertThat(slot.contains(place("3", token, 1.15))).isTrue();
     assertThat(texts(it -> motion(token).paint(it, Motion.END))).isEmpty();
   }
 
   @Test
-  void oldNewsBouncesOffBeforeTheJournalRecordsItsArrival() {
+  void oldNewsBouncesOff() {
     var late = story.click("n1", 2).send("n1", "n3");
     story.click("n1", 1).tell("n1", "n3");
     var token = token(late);
 
-    assertThat(figures(token, COMPARING)).containsExactly("2", "<", "3");
-    assertThat(plan.box("n3").contains(place("2", token, Motion.OVERDUE))).isFalse();
+    assertThat(figures(token, COMPARING)).containsExactly("2");
+    assertThat(place("2", token, 0.95).y()).isLessThan(place("2", token, COMPARING).y());
+    assertThat(place("2", token, 1.1).y()).isGreaterThan(place("2", token, COMPARING).y());
   }
 
   @Test
   void aDecrementIsComparedAsACountOfItsOwn() {
     var token = token(story.click("n1", 3).tell("n1", "n3").click("n1", -1).send("n1", "n3"));
 
-    assertThat(figures(token, COMPARING)).containsExactly("1", ">", "0");
+    assertThat(figures(token, COMPARING)).containsExactly("−1");
   }
 
   @Test
@@ -93,20 +102,20 @@ class MotionTest {
     story = Story.of(Rule.VERSIONED, "n1", "n2");
     var frame = story.click("n1", 2).click("n2", 1).send("n1", "n2");
 
-    assertThat(figures(token(frame), COMPARING)).containsExactly("v2", ">", "v1");
-    assertThat(place("+1", token(frame), 1.6).y()).isGreaterThan(place("+1", token(frame), 1).y());
+    assertThat(figures(token(frame), COMPARING)).containsExactly("v2");
+    assertThat(place("+1", token(frame), 1.6).y()).isGreaterThan(plan.box("n2").bottom());
     concealed = Set.of(Concealed.CONCLUSIONS);
-    assertThat(figures(token(frame), COMPARING)).containsExactly("v2", "?", "v1");
+    assertThat(figures(token(frame), COMPARING)).containsExactly("v2");
     assertThat(figures(token(frame), 1.6)).isEmpty();
   }
 
   @Test
-  void twoComparisonsStandApartAndOnTheStage() {
+  void twoEntriesDockSideBySideAndOnTheStage() {
     story.click("n1", 7).tell("n1", "n3").click("n2", 8).tell("n2", "n3");
 
     for (var receiver : List.of("n4", "n5")) {
       var token = token(story.send("n3", receiver));
-      assertThat(figures(token, COMPARING)).containsExactly("7", ">", "0", "8", ">", "0");
+      assertThat(figures(token, COMPARING)).containsExactly("7", "8");
       assertThat(Flights.AREA.grown(-15).contains(place("7", token, COMPARING))).isTrue();
     }
   }
@@ -123,6 +132,55 @@ class MotionTest {
       assertThat(figures(token, COMPARING)).containsExactly("1");
       assertThat(slot.moved(0, slot.height()).contains(place("1", token, COMPARING))).isTrue();
     }
+  }
+
+  @Test
+  void fastClicksTravelAsOneStackThatShowsTheNewest() {
+    var world = GraphWorld.mesh(5);
+    for (int click = 0; click < 12; click++) {
+      world.click("n1").send("n1", "n3", GraphWorld.HOP_NANOS + click);
+    }
+    var flights = Flights.of(world.snapshot(), plan, ShownMessages.ALL);
+    long halfway = world.snapshot().atNanos() + GraphWorld.HOP_NANOS / 2;
+
+    assertThat(texts(it -> Flights.painter(plan).paintTokens(it, flights, halfway)))
+        .map(Text::text)
+        .containsExactly("n1", "12");
+  }
+
+  @Test
+  void aHeldMessageCoversNoCardOnAShortLink() {
+    var one = new Box(300, 300, 200, 130);
+    var near = new CardPlan(plan.metrics(), Map.of("n1", one, "n2", one.moved(230, 0)));
+    var tight = new LandingStage(near, Slots.ofCards(near), Flights.AREA, stage.palette());
+    var motion = tight.motion(token(story.click("n1", 1).send("n1", "n2")), null).orElseThrow();
+
+    for (double time : FlightTable.LEADS) {
+      assertThat(motion.bounds(time).orElseThrow().overlapArea(near.boxes().values())).isZero();
+    }
+  }
+
+  @Test
+  void aDockAvoidsTheLabelOfItsCardAndTheEdgeOfTheStage() {
+    var card = plan.box("n3");
+    var labelled =
+        new Slots() {
+          @Override
+          public Box of(String node, ActorId replica) {
+            return plan.box(node);
+          }
+
+          @Override
+          public double floor(String node) {
+            return plan.box(node).bottom() + 25;
+          }
+        };
+    var low = new Box(0, 0, Flights.AREA.width(), card.bottom() + plan.metrics().dockHeight());
+
+    assertThat(new LandingStage(plan, labelled, Flights.AREA.grown(50), stage.palette()).dock("n3"))
+        .hasValueSatisfying(it -> assertThat(it.y()).isGreaterThan(card.bottom() + 25));
+    assertThat(new LandingStage(plan, labelled, low, stage.palette()).dock("n3"))
+        .hasValueSatisfying(it -> assertThat(it.bottom()).isLessThan(card.y()));
   }
 
   @Test
@@ -149,7 +207,7 @@ class MotionTest {
 
     assertThat(texts(marks::paint))
         .map(Text::text)
-        .containsExactly("n1", "3", Texts.of(LandingWords.class).get("lost"));
+        .containsExactly("n1 3", Texts.of(LandingWords.class).get("lost"));
     assertThat(marks.boxes()).singleElement().matches(it -> route.crosses(it) && !it.overlaps(cut));
   }
 
@@ -172,10 +230,10 @@ class MotionTest {
     return stage.motion(token, null).orElseThrow();
   }
 
-  /// The numbers and signs that are drawn, from left to right.
+  /// The numbers that are drawn, from left to right.
   private List<String> figures(Token token, double time) {
     return texts(it -> motion(token).paint(it, time)).stream()
-        .filter(it -> it.text.matches("[v+]?\\d+|[<=>?]"))
+        .filter(it -> it.text.matches("[v+−]?\\d+"))
         .sorted((one, other) -> Double.compare(one.at.x(), other.at.x()))
         .map(Text::text)
         .toList();
