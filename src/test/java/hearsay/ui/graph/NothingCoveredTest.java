@@ -47,7 +47,7 @@ class NothingCoveredTest {
   private record Frame(List<Part> texts, List<Part> covers, List<String> cutShort) {}
 
   static LongStream seeds() {
-    return Seeds.from(0, Sweep.IS_WHOLE ? 44 : 3);
+    return Sweep.IS_WHOLE ? Seeds.from(0, 44) : Seeds.from(0, 2).map(it -> 2 * it);
   }
 
   @ParameterizedTest

@@ -7,6 +7,11 @@ import hearsay.journal.Story;
 import hearsay.journal.event.JournalEvent;
 import hearsay.journal.landing.LandingFinder;
 import hearsay.journal.verdict.Lag;
+import hearsay.ui.draw.PaintedShapes;
+import hearsay.ui.draw.Palette;
+import hearsay.ui.graph.flight.LandingStage;
+import hearsay.ui.graph.flight.Slots;
+import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.model.pulse.ShownMoment;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +53,20 @@ class TimerRingsTest {
     assertThat(rings(versioned, 0).left()).containsOnlyKeys("n3");
     assertThat(rings(versioned, 0).isPull()).isTrue();
     assertThat(rings(story, 0).isPull()).isFalse();
+  }
+
+  @Test
+  void aRingStandsBelowItsCardAndBesideAComparison() {
+    var plan = GraphWorld.mesh(3).plan();
+    var stage =
+        new LandingStage(plan, Slots.ofCards(plan), new Box(0, 0, 1280, 650), Palette.of(false));
+    var dock = stage.dock("n3").orElseThrow();
+    var comparison = new Box(dock.right() - 80, dock.y(), 80, dock.height());
+    var rings = new TimerRings(Map.of("n3", 0.5), true);
+
+    assertThat(PaintedShapes.of(it -> rings.paint(it, stage, List.of(comparison))))
+        .isNotEmpty()
+        .allMatch(it -> dock.grown(1).contains(it.box()) && !it.box().overlaps(comparison));
   }
 
   private Map<String, Double> rings(long laterNanos) {

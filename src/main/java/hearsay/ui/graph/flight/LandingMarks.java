@@ -163,8 +163,8 @@ public final class LandingMarks {
         places,
         comparingDouble((Box it) -> it.overlapArea(others))
             .thenComparing(it -> !route.crosses(it))
-            .thenComparingLong(
-                it -> otherLinks.stream().filter(other -> other.crosses(it)).count()));
+            .thenComparingLong(it ->
+                otherLinks.stream().filter(other -> other.crosses(it.grown(2 * GAP))).count()));
   }
 
   /// Returns a lost message as one line, which is low enough to lie on a single link.
