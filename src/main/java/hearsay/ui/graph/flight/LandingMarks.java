@@ -28,9 +28,6 @@ public final class LandingMarks {
   /// With more cards than this, marks would hide the links.
   public static final int MAX_CARDS = 12;
 
-  /// How much wider than its card a row of marks may be, where that covers nothing.
-  private static final double OVERHANG = 1.3;
-
   /// The smallest font size from which the mark of a lost message is derived.
   private static final double MIN_LOST_EM = 15;
 
@@ -106,12 +103,7 @@ public final class LandingMarks {
   }
 
   private void place(Collection<Remark> unordered, Box dock) {
-    // The row of a neighbour may stand out as far.
-    var twice = Box.around(dock.center(), (2 * OVERHANG - 1) * dock.width(), dock.height());
-    var room =
-        stage.isFree(twice)
-            ? Box.around(dock.center(), OVERHANG * dock.width(), dock.height())
-            : dock;
+    var room = stage.widened(dock);
     var row = new ArrayList<>(unordered.stream().sorted(comparingDouble(Remark::x)).toList());
     while (row.size() > 1 && LandingStage.MIN_FONT * ems(row) > room.width()) {
       row.removeLast();

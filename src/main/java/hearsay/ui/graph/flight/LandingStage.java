@@ -30,6 +30,9 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
   /// The height of a dock where there is more room than the layout must keep.
   private static final double ROOMY_DOCK_EMS = 1.45;
 
+  /// The parts of its card's width by which a dock may be wider, where that covers nothing.
+  private static final List<Double> OVERHANGS = List.of(0.3, 0.2, 0.1);
+
   /// The smallest font size in a dock, in pixels.
   static final double MIN_FONT = 11;
 
@@ -66,6 +69,20 @@ public record LandingStage(CardPlan plan, Slots slots, Box area, Palette palette
         .flatMap(isAbove -> heights.stream().map(it -> strip(card, it, isAbove)))
         .filter(this::isFree)
         .findFirst();
+  }
+
+  /// Returns a dock that stands out on both sides, if a neighbour's could do so too.
+  Box widened(Box dock) {
+    for (double overhang : OVERHANGS) {
+      double spare = overhang * dock.width();
+      double left = Math.clamp(dock.x() - spare, area.x(), area.right());
+      double right = Math.clamp(dock.right() + spare, area.x(), area.right());
+      if (isFree(new Box(left, dock.y(), right - left, dock.height()))) {
+        var wide = Box.around(dock.center(), dock.width() + spare, dock.height());
+        return wide.moved(inside(wide).x() - wide.x(), 0);
+      }
+    }
+    return dock;
   }
 
   private static Box strip(Box card, double height, boolean isAbove) {

@@ -281,6 +281,7 @@ public final class Motion {
 
   /// The line has as many of the message's cells as fit, or else its title.
   private Line wholeLine(Box dock) {
+    var room = stage.widened(dock);
     var cells = token.content().cells();
     var parts = new ArrayList<>(token.content().texts());
     if (parts.isEmpty()) {
@@ -289,13 +290,15 @@ public final class Motion {
               ? MessageContent.name(token.landing().message().kind())
               : token.title());
     }
-    double least = Math.max(LandingStage.MIN_FONT, 0.6 * dock.height());
-    while (parts.size() > 1 && least * ems(parts) > dock.width()) {
+    double least = Math.max(LandingStage.MIN_FONT, 0.5 * dock.height());
+    while (parts.size() > 1 && least * ems(parts) > room.width()) {
       parts.removeLast();
     }
-    double font = LandingStage.font(ems(parts), dock, dock.width());
-    var text = TextWidth.shortened(String.join(SEPARATOR, parts), font, dock.width());
-    var box = Box.around(dock.center(), Math.min(dock.width(), font * ems(parts)), dock.height());
+    double font = LandingStage.font(ems(parts), dock, room.width());
+    var text = TextWidth.shortened(String.join(SEPARATOR, parts), font, room.width());
+    var wanted =
+        Box.around(dock.center(), Math.min(room.width(), font * ems(parts)), dock.height());
+    var box = LandingStage.inRow(List.of(wanted), 0, room).getFirst();
     int argb =
         cells.isEmpty()
             ? stage.palette().ink()
