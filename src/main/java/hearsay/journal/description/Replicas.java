@@ -8,7 +8,6 @@ import hearsay.engine.crdt.Tally;
 import hearsay.engine.node.BuggyState;
 import hearsay.engine.protocol.Message;
 import hearsay.journal.event.NodeNames;
-import hearsay.journal.snapshot.AuthorColours;
 import hearsay.journal.snapshot.Broadcasts;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
@@ -117,10 +116,6 @@ public final class Replicas {
       }
     }
     return Collections.unmodifiableMap(indexes);
-  }
-
-  public static int colour(String displayName) {
-    return AuthorColours.usual(displayName);
   }
 
   /// Returns the index of a replica's colour, or [Description.Cell#NEUTRAL].

@@ -23,11 +23,6 @@ public record Palette(
   /// The number of distinct node colours.
   public static final int NODE_COLORS = 8;
 
-  /// The number of distinct hues of sides.
-  public static final int SIDE_COLORS = 8;
-
-  private static final double SIDE_OPACITY = 0.2;
-
   private static final Palette LIGHT =
       new Palette(
           0xFF1F2328,
@@ -78,15 +73,6 @@ public record Palette(
     0xFF375FB9, 0xFF78640F, 0xFF007332, 0xFF964187, 0xFF005064, 0xFF5A328C, 0xFF693C3C, 0xFF4B4B00
   };
 
-  /// The hues of the sides of a partition.
-  private static final int[] SIDES_LIGHT = {
-    0xFF2F8FEF, 0xFFC45BE0, 0xFF17B5A6, 0xFF7F8CA3, 0xFFF0609E, 0xFF6BBE45, 0xFF6F5BF0, 0xFF2BC8F0
-  };
-
-  private static final int[] SIDES_DARK = {
-    0xFF45A0FF, 0xFFD26FF0, 0xFF22CCBB, 0xFF97A4BB, 0xFFFF77B0, 0xFF7FD158, 0xFF8673FF, 0xFF47D7FF
-  };
-
   private static final int[] GOSSIP_LIGHT = {0xFF0556AE, 0xFFB01A81, 0xFF00696F};
   private static final int[] GOSSIP_DARK = {0xFF5AAEF5, 0xFFF07FC8, 0xFF4FD6CC};
 
@@ -112,30 +98,9 @@ public record Palette(
     return isDark() ? background : surface;
   }
 
-  /// The translucent tint of the side of a partition with this index. Tints repeat, so always show
-  /// the side's name too.
-  public int side(int index) {
-    return Argb.faded(sideEdge(index), SIDE_OPACITY);
-  }
-
-  /// The same hue for a narrow edge, where a tint would not show.
-  public int sideEdge(int index) {
-    return (isDark() ? SIDES_DARK : SIDES_LIGHT)[Math.floorMod(index, SIDE_COLORS)];
-  }
-
   /// The colour of nodes and links that an update reached after `hop` hops (from 0 to 4).
   public int hop(int hop) {
     return (isDark() ? HOPS_DARK : HOPS_LIGHT)[hop];
-  }
-
-  /// The fill of a node that is behind.
-  public int behind() {
-    return isDark() ? 0xFF2F2A22 : 0xFFFAE6A8;
-  }
-
-  /// The outline of a node that is behind.
-  public int behindEdge() {
-    return isDark() ? 0xFFFFC53D : 0xFF755500;
   }
 
   /// The colour of a node that spreads an update in gossip rounds, and of a useful call.

@@ -25,6 +25,7 @@ import hearsay.ui.model.pulse.ShownMessages;
 import hearsay.ui.model.pulse.ShownMoment;
 import hearsay.ui.model.selection.SelectionState;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What stands out among the links. On request, that is the broadcast tree of the node whose +
@@ -151,7 +152,7 @@ final class BroadcastTreeDisplay {
 
   private static boolean isAlike(@Nullable NodeSnapshot one, @Nullable NodeSnapshot other) {
     return one == null || other == null
-        ? one == null && other == null
+        ? Objects.equals(one, other)
         : one.isDown() == other.isDown() && one.state().equals(other.state());
   }
 
@@ -195,8 +196,6 @@ final class BroadcastTreeDisplay {
   /// hidden until the first update, because they would give away the answer.
   List<MessageEffect> visibleEffects(List<MessageEffect> marks, ClusterSnapshot now) {
     var seen = isSlowMotion() ? without(MessageEffect.Kind.FLASH, marks) : marks;
-    // The colour of a halo would tell whose update has arrived.
-    seen = presentation.hides(Concealed.STATE) ? without(MessageEffect.Kind.APPLIED, seen) : seen;
     return now.operations().acknowledged().isEmpty() && presentation.hides(Concealed.SETUP)
         ? without(MessageEffect.Kind.LOST, seen)
         : seen;

@@ -562,6 +562,13 @@ public final class GraphView extends Region {
             .toList();
     var rings =
         TimerRings.of(now, nodes.lag(recovery.sides(), Concealed.PROGRESS), model.landings(), plan);
+    // Words may speak of a comparison, and the playback of a step ends in a still picture.
+    var shown = model.presentation().get();
+    var timeline = model.timeline();
+    messages.setFading(
+        (now.isLive() || (timeline.playingProperty().get() && !timeline.isPlayingStep()))
+            && shown.press().isEmpty()
+            && shown.lesson().isEmpty());
     messages.paint(
         now, new MessageLayer.Surroundings(links.frame(), highlights, taken, rings, isAnimated));
     nodes.cards.roll(messages.rolls());

@@ -22,14 +22,22 @@ class LandingOnScreenTest {
       new LabOnScreen(new ClusterSettings(5, Rule.PN, Topology.MESH, 0, 1), DetailLevel.LECTURE);
 
   @Test
-  void withoutADelayTheComparisonStandsUnderItsSlotUntilTheNextStep() {
+  void theComparisonFadesWhileTheClockRunsAndAPauseKeepsItUntilTheNextStep() {
+    var time = lab.viewModel().cluster().time();
     lab.run(() -> lab.viewModel().appearance().reducedMotionProperty().set(true));
 
     lab.run(() -> lab.viewModel().operations().operate("n4", 1));
-    lab.until(() -> lab.values().equals(List.of(1L, 1L, 1L, 1L, 1L)) && isMarked(3));
+    lab.until(() -> lab.values().equals(List.of(1L, 1L, 1L, 1L, 1L)));
+    time.pause();
+    lab.until(() -> isMarked(3));
     assertThat(lab.onFx(() -> isMarked(0))).isFalse();
 
+    time.resume();
+    lab.until(() -> !isMarked(3));
+
     lab.run(() -> lab.viewModel().operations().operate("n1", 1));
+    lab.until(() -> lab.values().equals(List.of(2L, 2L, 2L, 2L, 2L)));
+    time.pause();
     lab.until(() -> isMarked(0) && !isMarked(3));
   }
 

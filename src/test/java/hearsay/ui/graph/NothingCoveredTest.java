@@ -10,6 +10,7 @@ import hearsay.ui.graph.card.NodeCard;
 import hearsay.ui.graph.geometry.Box;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,13 +20,15 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.Parent;
 import javafx.scene.control.Labeled;
+import javafx.scene.layout.Region;
 import javafx.scene.text.Text;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// No text on a card's face, other than its port, is covered, clipped or cut short by anything that
-/// stands still. What is at another place a moment later is only passing.
+/// stands still. What is at another place a moment later is only passing. And cards that hold the
+/// same updates have the same fill.
 @Tag("long")
 class NothingCoveredTest {
   private static final long MOMENT_NANOS = 120_000_000;
@@ -52,7 +55,7 @@ class NothingCoveredTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void everyTextOnACardCanBeRead(long seed) throws IOException {
+  void everyTextCanBeReadAndEqualUpdatesLookAlike(long seed) throws IOException {
     var faults = new TreeMap<String, Long>();
     try (var stage = new RandomStage(seed)) {
       stage.play(it -> check(it, faults));
@@ -62,6 +65,7 @@ class NothingCoveredTest {
   }
 
   private static void check(RandomStage stage, Map<String, Long> faults) {
+    checkFills(stage, faults);
     var before = frame(stage);
     stage.advance(MOMENT_NANOS);
     var frame = frame(stage);
@@ -79,6 +83,38 @@ class NothingCoveredTest {
           .forEach(it -> found.add(text.name + " is under " + it.name));
     }
     found.forEach(it -> faults.putIfAbsent(it, stage.snapshot().position()));
+  }
+
+  private static void checkFills(RandomStage stage, Map<String, Long> faults) {
+    var now = stage.snapshot();
+    var firsts = new HashMap<Object, NodeCard>();
+    for (var card : stage.cards()) {
+      var node = now.node(card.name()).orElseThrow();
+      if (node.isRunning()) {
+        var updates =
+            List.of(
+                now.knowledge().applied(node).totals(),
+                now.operations().lineages().firstHeldBy(node.name()));
+        var first = firsts.computeIfAbsent(updates, _ -> card);
+        if (!fill(card).equals(fill(first))) {
+          faults.putIfAbsent(card.name() + " is not filled like " + first.name(), now.position());
+        }
+      }
+    }
+  }
+
+  /// Returns the colour of a card's body, and the colour and place of each band in percent.
+  private static List<Object> fill(NodeCard card) {
+    var look = new ArrayList<Object>(List.of(card.getBackground().getFills().getLast().getFill()));
+    if (card.lookup("#fill-" + card.name()) instanceof Region bands
+        && bands.getBackground() != null) {
+      for (var band : bands.getBackground().getFills()) {
+        look.add(band.getFill());
+        look.add(Math.round(100 * band.getInsets().getLeft() / bands.getWidth()));
+        look.add(Math.round(100 * band.getInsets().getTop() / bands.getHeight()));
+      }
+    }
+    return look;
   }
 
   private static boolean isCard(Part part) {

@@ -59,7 +59,7 @@ class ShownWaysTest {
   @Test
   void aHuntMarksLossesOnlyOnceSomebodyHasCounted() {
     var lost =
-        List.of(new MessageEffect(MessageEffect.Kind.LOST, new Link("n1", "n2"), 1, "", 0, 0, 0));
+        List.of(new MessageEffect(MessageEffect.Kind.LOST, new Link("n1", "n2"), 1, "", 0, 0));
     var ways = shownWays();
     assertThat(ways.visibleEffects(lost, now())).isEqualTo(lost);
 

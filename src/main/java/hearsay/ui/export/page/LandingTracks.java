@@ -194,12 +194,9 @@ final class LandingTracks {
         : json.put("isRefused", true);
   }
 
-  /// Returns the key of a mark in the [PageLegend]. Words need none.
+  /// Returns the key of a mark in the [PageLegend]. Words and comparisons need none.
   private static Stream<String> sign(Token token) {
-    if (token.landing().outcome() == Outcome.LOST) {
-      return Stream.of("lost");
-    }
-    return token.comparisons().isEmpty() ? Stream.empty() : Stream.of("compared");
+    return token.landing().outcome() == Outcome.LOST ? Stream.of("lost") : Stream.empty();
   }
 
   private static String describe(Landing landing, String result, ClusterSnapshot now) {

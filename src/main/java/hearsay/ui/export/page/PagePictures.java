@@ -122,16 +122,11 @@ final class PagePictures {
     colours.put("neutral", palette.accent());
     colours.put("good", palette.good());
     colours.put("link", palette.link());
-    colours.put("behind", palette.behind());
-    colours.put("behind-edge", palette.behindEdge());
     colours.put("spreading", palette.spreading());
     GossipStyle.IN_ROUNDS.forEach(
         it -> colours.put("by-" + it.keyword(), palette.gossip(ShownCurve.colour(it))));
     colours.put("partition", palette.diagramPartition());
     colours.put("grid", palette.chartGrid());
-    for (var i = 0; i < Palette.SIDE_COLORS; i++) {
-      colours.put("side-" + i, palette.sideEdge(i));
-    }
     for (var i = 0; i < Palette.NODE_COLORS; i++) {
       colours.put("node-" + i, palette.node(i));
       colours.put("band-" + i, palette.band(i));

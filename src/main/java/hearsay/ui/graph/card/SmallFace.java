@@ -28,6 +28,7 @@ final class SmallFace implements CardFace {
   private final VBox box = Styles.styled(new VBox(), "face", "small-face");
 
   private static final int NAME_CHARACTERS = 6;
+  private static final int BESIDE_LONG_VALUE = 4;
 
   private static final double VERSION_CHARACTER_EM = 0.56;
 
@@ -79,7 +80,7 @@ final class SmallFace implements CardFace {
 
   @Override
   public void show(CardModel model, CardMetrics metrics) {
-    name.show(model, metrics, NAME_CHARACTERS);
+    name.show(model, metrics, model.value().length() > 1 ? BESIDE_LONG_VALUE : NAME_CHARACTERS);
     var em = metrics.em();
     var versionWidth = Math.ceil(em * (0.2 + VERSION_CHARACTER_EM * model.version().length()));
     version.setText(model.version());

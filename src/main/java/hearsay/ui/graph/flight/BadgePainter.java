@@ -185,6 +185,16 @@ public record BadgePainter(Palette palette, double em) {
     surface.centred(title, box.center().x(), box.center().y(), font(TITLE_SIZE), true, ink);
   }
 
+  /// Draws updates that have left a card, as a piece of their band.
+  void paintReplaced(Surface surface, Cell updates, Point at) {
+    var box = titleBounds(updates.figure(), at).snapped();
+    box.draw(surface, CORNER * em, 0, palette.band(updates.colour()));
+    box.draw(surface, CORNER * em, 2, palette.cut());
+    var middle = box.center();
+    surface.centred(
+        updates.figure(), middle.x(), middle.y(), font(TITLE_SIZE), true, palette.ink());
+  }
+
   /// Draws a word about something that is lost.
   void paintLoss(Surface surface, String word, Point at) {
     var box = titleBounds(word, at).snapped();

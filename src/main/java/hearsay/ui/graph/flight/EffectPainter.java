@@ -3,9 +3,7 @@ package hearsay.ui.graph.flight;
 import hearsay.ui.draw.Argb;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
-import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.geometry.Route;
-import hearsay.ui.graph.model.CardMetrics;
 import hearsay.ui.graph.model.CardPlan;
 import hearsay.ui.graph.style.LossSign;
 import java.util.List;
@@ -13,36 +11,25 @@ import java.util.List;
 /// The painter of the [MessageEffect] animations that show each message's outcome.
 ///
 /// @param radius that of a dot
-record EffectPainter(Palette palette, double radius, CardMetrics metrics, boolean isMotionReduced) {
+record EffectPainter(Palette palette, double radius, boolean isMotionReduced) {
   /// How far a rejected message bounces, in dot radii.
   private static final double BOUNCE = 5;
-
-  /// A halo fades in steps, because JavaFX redraws the card above it at each change.
-  private static final int HALO_STEPS = 6;
 
   void paint(Surface surface, List<MessageEffect> effects, CardPlan plan, long realNanos) {
     for (var effect : effects) {
       var route = plan.route(effect.link());
       if (route != null) {
-        paint(surface, effect, route, plan.box(effect.link().to()), effect.age(realNanos));
+        paint(surface, effect, route, effect.age(realNanos));
       }
     }
   }
 
-  private void paint(Surface surface, MessageEffect effect, Route route, Box to, double age) {
+  private void paint(Surface surface, MessageEffect effect, Route route, double age) {
     switch (effect.kind()) {
-      case APPLIED -> light(surface, to, BadgePainter.argb(effect.colour(), palette), age);
       case LOST -> LossSign.paint(surface, palette, route.at(effect.fraction()), radius, age);
       case REJECTED -> bounce(surface, route, age);
       case FLASH -> flash(surface, route, age);
     }
-  }
-
-  private void light(Surface surface, Box card, int argb, double age) {
-    var halo = 0.32 * metrics.em();
-    var opacity = isMotionReduced ? 1 : Math.ceil(HALO_STEPS * (1 - age)) / HALO_STEPS;
-    var corner = metrics.corner() + halo / 2;
-    card.grown(halo / 2 - 1).draw(surface, corner, halo, Argb.faded(argb, 0.6 * opacity));
   }
 
   private void bounce(Surface surface, Route route, double age) {

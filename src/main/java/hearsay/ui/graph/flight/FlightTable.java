@@ -14,6 +14,7 @@ import hearsay.journal.landing.Landing;
 import hearsay.journal.landing.Landings;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
+import hearsay.journal.snapshot.PnOperations;
 import hearsay.ui.graph.geometry.Point;
 import hearsay.ui.graph.geometry.Route;
 import hearsay.ui.graph.model.CardPlan;

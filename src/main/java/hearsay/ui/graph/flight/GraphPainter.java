@@ -32,7 +32,7 @@ public final class GraphPainter {
     this.stage = stage;
     messagePainter = new MessagePainter(palette, dotEm(metrics));
     highlightPainter = new HighlightPainter(palette, stage.plan());
-    effectPainter = new EffectPainter(palette, messagePainter.radius(), metrics, isMotionReduced);
+    effectPainter = new EffectPainter(palette, messagePainter.radius(), isMotionReduced);
   }
 
   /// The font size from which the size of message dots is derived.

@@ -6,21 +6,12 @@ import hearsay.journal.event.Link;
 ///
 /// @param fraction how far the message travelled along its link, from 0 to 1
 /// @param text the reason for the loss or rejection; may be empty
-/// @param colour the colour of the node whose update has arrived, as a `Cell` names it
 /// @param startNanos the epoch time of the journal entry that caused the animation
 /// @param position the journal position of that entry
 public record MessageEffect(
-    Kind kind,
-    Link link,
-    double fraction,
-    String text,
-    int colour,
-    long startNanos,
-    long position) {
+    Kind kind, Link link, double fraction, String text, long startNanos, long position) {
   /// The outcome of a message, with the duration of its animation.
   public enum Kind {
-    /// A halo around a card whose state changed.
-    APPLIED(700),
     /// A ✕ at the point where a message was lost.
     LOST(1_600),
     /// A bounce off the receiver's card, shown when a message is rejected.

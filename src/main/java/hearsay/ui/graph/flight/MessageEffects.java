@@ -2,9 +2,7 @@ package hearsay.ui.graph.flight;
 
 import hearsay.engine.node.peer.Reception;
 import hearsay.engine.protocol.MessageKind;
-import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.PrintedText;
-import hearsay.journal.description.Replicas;
 import hearsay.journal.description.StateChange;
 import hearsay.journal.event.FrameKey;
 import hearsay.journal.event.JournalEntry;
@@ -13,7 +11,6 @@ import hearsay.journal.event.Link;
 import hearsay.journal.fold.ClusterFold;
 import hearsay.journal.snapshot.ClusterSnapshot;
 import hearsay.journal.snapshot.InFlightMessage;
-import hearsay.ui.graph.model.Trail;
 import hearsay.ui.model.history.Timeline;
 import hearsay.ui.model.pulse.ShownMessages;
 import java.util.ArrayDeque;
@@ -50,10 +47,11 @@ public final class MessageEffects {
 
   private record MergeKey(MessageEffect.Kind kind, String from, String to, long slot) {
     static MergeKey of(MessageEffect effect) {
-      // One halo is enough for several senders.
-      var from = effect.kind() == MessageEffect.Kind.APPLIED ? "" : effect.link().from();
       return new MergeKey(
-          effect.kind(), from, effect.link().to(), effect.startNanos() / MERGE_WINDOW_NANOS);
+          effect.kind(),
+          effect.link().from(),
+          effect.link().to(),
+          effect.startNanos() / MERGE_WINDOW_NANOS);
     }
   }
 
@@ -130,15 +128,13 @@ public final class MessageEffects {
     if (changesState(frame)
         && entry.atNanos() - (flight == null ? sent.atNanos() : flight.sentAtNanos())
             < FlightTable.SHORTEST_SHOWN_NANOS * at.clockRate()) {
-      addArrival(MessageEffect.Kind.FLASH, frame.link(), "", Cell.NEUTRAL, entry);
+      addArrival(MessageEffect.Kind.FLASH, frame.link(), "", entry);
     }
-    if (changesState(frame)) {
-      addArrival(MessageEffect.Kind.APPLIED, frame.link(), "", colour(frame), entry);
-    } else if (isRejected(frame)) {
+    if (isRejected(frame)) {
       var reason = frame.reason().text();
       var text =
           frame.after().rule().isCustom() ? PrintedText.line(reason, MAX_FAULT_LENGTH) : reason;
-      addArrival(MessageEffect.Kind.REJECTED, frame.link(), text, Cell.NEUTRAL, entry);
+      addArrival(MessageEffect.Kind.REJECTED, frame.link(), text, entry);
     }
   }
 
@@ -148,15 +144,8 @@ public final class MessageEffects {
         && !frame.reason().hasKey("version.old");
   }
 
-  /// A state without a history does not name its authors, so its sender stands in for them.
-  private static int colour(JournalEvent.FrameDelivered arrival) {
-    int colour = Trail.colour(arrival.before().history(), arrival.after().history());
-    return colour == Cell.NEUTRAL ? Replicas.colour(arrival.link().from()) : colour;
-  }
-
-  private void addArrival(
-      MessageEffect.Kind kind, Link link, String text, int colour, JournalEntry entry) {
-    add(new MessageEffect(kind, link, 1, text, colour, startNanos(entry), entry.position()));
+  private void addArrival(MessageEffect.Kind kind, Link link, String text, JournalEntry entry) {
+    add(new MessageEffect(kind, link, 1, text, startNanos(entry), entry.position()));
   }
 
   private void lost(JournalEvent.FrameLost lost, JournalEntry entry, ClusterSnapshot at) {
@@ -179,7 +168,6 @@ public final class MessageEffects {
             lost.link(),
             fraction,
             lost.reason().text(),
-            Cell.NEUTRAL,
             startNanos(entry),
             entry.position()));
   }

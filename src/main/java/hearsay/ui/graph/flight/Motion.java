@@ -195,7 +195,7 @@ public final class Motion {
       }
     }
     lines().forEach(it -> sprites.add(docking(it)));
-    if (!token.replaced().isEmpty()) {
+    if (!token.replaced().figure().isEmpty()) {
       stage.dock(token.receiver()).map(this::replaced).ifPresent(sprites::add);
     }
     return List.copyOf(sprites);
@@ -349,10 +349,10 @@ public final class Motion {
   /// The updates that a higher version has replaced fall out of the card, into the end of its dock.
   private Sprite replaced(Box dock) {
     var painter = BadgePainter.ofTitles(stage.palette(), dock.height() - 3);
-    double width = painter.titleBounds(token.replaced(), dock.center()).width();
+    double width = painter.titleBounds(token.replaced().figure(), dock.center()).width();
     var to = new Point(dock.right() - width / 2, dock.center().y());
     return new Sprite(
-        (surface, at) -> painter.paintLoss(surface, token.replaced(), at),
+        (surface, at) -> painter.paintReplaced(surface, token.replaced(), at),
         List.of(
             new Keyframe(1, stage.plan().box(token.receiver()).center(), 1),
             new Keyframe(BOUNCED, to, 1),

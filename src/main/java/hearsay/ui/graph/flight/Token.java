@@ -19,7 +19,8 @@ import java.util.Set;
 /// @param title what stands above the content, such as "PUSH" or "write"; may be empty
 /// @param content one cell for each of the `comparisons`, if there are any
 /// @param words what came of a message without comparisons; empty until it has ended
-/// @param replaced the updates that fall out of the receiver's card, such as "+1"; may be empty
+/// @param replaced the updates that fall out of the receiver's card, such as "+1", in their
+///   author's colour; its figure may be empty
 /// @param stacked how many messages it stands for; 0 if a stack on its link stands for it
 public record Token(
     Landing landing,
@@ -27,7 +28,7 @@ public record Token(
     MessageContent content,
     List<SlotComparison> comparisons,
     String words,
-    String replaced,
+    Cell replaced,
     int stacked,
     ShortNames names) {
   /// The most entries that a badge lists between small cards, where links are short.
@@ -45,7 +46,8 @@ public record Token(
     var names = replicas.shortNames();
     if (concealed.contains(Concealed.STATE)) {
       var words = landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "";
-      return new Token(landing, "", MessageContent.NONE, List.of(), words, "", 1, names);
+      return new Token(
+          landing, "", MessageContent.NONE, List.of(), words, Cell.of("", Cell.NEUTRAL), 1, names);
     }
     var message = landing.message();
     var isQuorum = message.kind().isQuorum();
@@ -77,7 +79,11 @@ public record Token(
         content,
         comparisons,
         hasWords || landing.outcome() == Outcome.LOST ? LandingWords.of(landing) : "",
-        isReplacing ? NodeNames.signed(landing.replaced()) : "",
+        isReplacing
+            ? Cell.of(
+                NodeNames.signed(landing.replaced()),
+                replicas.replacedColour(landing.flight(), landing.held()))
+            : Cell.of("", Cell.NEUTRAL),
         1,
         names);
   }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// A waiting message as it stands in the graph.
 ///
 /// @param label what follows the name in place of the content; empty except on *Inside*
+/// @param colour the index of its author's colour; negative if it has none
 /// @param shown the part of `content` for which there is room
 /// @param link the visible part of the link, from sender to receiver
 /// @param em the font size, in pixels
@@ -25,6 +26,7 @@ record Chip(
     InFlightMessage message,
     ProcessNames names,
     String label,
+    int colour,
     MessageContent content,
     MessageContent shown,
     Route link,
@@ -73,13 +75,13 @@ record Chip(
   }
 
   Chip showing(MessageContent part, double fontSize) {
-    return new Chip(message, names, label, content, part, link, fontSize, center, behind);
+    return new Chip(message, names, label, colour, content, part, link, fontSize, center, behind);
   }
 
   /// Returns this chip with another one behind it.
   Chip before(Chip later) {
     var all = Stream.concat(behind.stream(), Stream.of(later)).toList();
-    return new Chip(message, names, label, content, shown, link, em, center, all);
+    return new Chip(message, names, label, colour, content, shown, link, em, center, all);
   }
 
   Box box() {

@@ -1,6 +1,5 @@
 package hearsay.ui.graph.waiting;
 
-import hearsay.journal.description.Replicas;
 import hearsay.ui.draw.Palette;
 import hearsay.ui.draw.Surface;
 import hearsay.ui.draw.TextWidth;
@@ -93,7 +92,7 @@ final class ChipPainter {
     var em = Math.rint(countEm(chip));
     var box = countBounds(chip).snapped();
     box.draw(surface, CORNER * em, 0, palette.surface());
-    box.draw(surface, CORNER * em, 2, colour(palette, chip));
+    box.draw(surface, CORNER * em, 2, palette.node(chip.colour()));
     title(surface, chip.count(), box, em, palette.ink());
   }
 
@@ -102,15 +101,15 @@ final class ChipPainter {
     var center = chip.center();
     var foot = chip.link().at(Math.clamp(chip.link().nearestFraction(center), 0.15, 0.85));
     if (!chip.link().crosses(chip.box()) && !chip.box().contains(foot)) {
-      new Segment(center, foot).dashes(surface, 0.1 * chip.em(), 4, 3, colour(palette, chip));
-      surface.disc(foot.x(), foot.y(), 0.22 * chip.em(), colour(palette, chip));
+      new Segment(center, foot).dashes(surface, 0.1 * chip.em(), 4, 3, palette.node(chip.colour()));
+      surface.disc(foot.x(), foot.y(), 0.22 * chip.em(), palette.node(chip.colour()));
     }
   }
 
   static void paint(Surface surface, Palette palette, Chip chip, Point center, boolean isSelected) {
     var em = chip.em();
     var box = Box.around(center, chip.box().width(), chip.box().height()).snapped();
-    var colour = colour(palette, chip);
+    var colour = palette.node(chip.colour());
     var corner = chip.shown().cells().isEmpty() ? CORNER * em : 0.45 * em;
     box.grown(2).draw(surface, corner + 2, 0, palette.background());
     if (isSelected) {
@@ -134,9 +133,5 @@ final class ChipPainter {
   private static void title(Surface surface, String text, Box box, double em, int argb) {
     surface.text(
         text, box.center().x(), box.y() + 1.03 * em, Surface.Anchor.MIDDLE, em, true, argb);
-  }
-
-  private static int colour(Palette palette, Chip chip) {
-    return palette.node(Replicas.colour(chip.message().link().from()));
   }
 }

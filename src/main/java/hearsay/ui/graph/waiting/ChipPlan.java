@@ -1,6 +1,8 @@
 package hearsay.ui.graph.waiting;
 
+import hearsay.engine.crdt.PnCounter;
 import hearsay.engine.protocol.Message;
+import hearsay.journal.description.Description.Cell;
 import hearsay.journal.description.Replicas;
 import hearsay.journal.event.Link;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -176,15 +178,20 @@ final class ChipPlan {
   }
 
   private static Chip compact(InFlightMessage message, Point center, Replicas replicas, Room room) {
+    // Judged against an empty state, the colour does not tell whether the message brings news.
+    int colour =
+        room.isContentHidden() ? Cell.NEUTRAL : replicas.colour(message, PnCounter.empty());
     var content =
         room.isContentHidden()
             ? MessageContent.NONE
-            : MessageContent.of(message.message(), replicas, Replicas.MAX_ROW_ENTRIES);
+            : MessageContent.of(message.message(), replicas, Replicas.MAX_ROW_ENTRIES)
+                .coloured(colour);
     var link = room.route(message.link()).orElseThrow();
     return new Chip(
         message,
         replicas.names(),
         room.label(message.message(), replicas).orElse(""),
+        colour,
         content,
         MessageContent.NONE,
         link,
@@ -200,7 +207,9 @@ final class ChipPlan {
     }
     var taken = new ArrayList<>(obstacles);
     others.forEach(other -> taken.addAll(other.covered()));
-    var brief = MessageContent.of(compact.message().message(), replicas, MAX_BRIEF_CELLS);
+    var brief =
+        MessageContent.of(compact.message().message(), replicas, MAX_BRIEF_CELLS)
+            .coloured(compact.colour());
     var least = brief.form() == MessageContent.Form.LINES ? SMALLEST_EM : room.entriesEm();
     var smaller = Math.rint(Math.max(least, SCALE * room.em()));
     return Stream.of(

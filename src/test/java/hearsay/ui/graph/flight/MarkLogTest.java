@@ -38,8 +38,7 @@ class MarkLogTest {
 
   @Test
   void frameEndsAsItWasReceived() {
-    assertThat(kindsAfter(Reception.CHANGED, 1_000_000_000))
-        .containsExactly(MessageEffect.Kind.APPLIED);
+    assertThat(kindsAfter(Reception.CHANGED, 1_000_000_000)).isEmpty();
     assertThat(kindsAfter(Reception.KNEW, 1_000_000_000)).isEmpty();
     assertThat(kindsAfter(Reception.REFUSED, 1_000_000_000))
         .containsExactly(MessageEffect.Kind.REJECTED);
@@ -47,8 +46,7 @@ class MarkLogTest {
 
   @Test
   void frameTooQuickForADotLeavesATrace() {
-    assertThat(kindsAfter(Reception.CHANGED, 1_000_000))
-        .containsExactly(MessageEffect.Kind.FLASH, MessageEffect.Kind.APPLIED);
+    assertThat(kindsAfter(Reception.CHANGED, 1_000_000)).containsExactly(MessageEffect.Kind.FLASH);
   }
 
   @Test
@@ -82,12 +80,11 @@ class MarkLogTest {
     var from = world.end();
     for (var i = 0; i < 200; i++) {
       world.deliver(world.send("n1", "n2", 1), "n1", "n2", Reception.CHANGED);
-      world.deliver(world.send("n3", "n2", 1), "n3", "n2", Reception.CHANGED);
     }
     log.add(world.snapshot(), world.entriesSince(from));
 
     var pulses =
-        visible().stream().filter(mark -> mark.kind() == MessageEffect.Kind.APPLIED).toList();
+        visible().stream().filter(mark -> mark.kind() == MessageEffect.Kind.FLASH).toList();
     var slots = (bornNanos() - pulses.getFirst().startNanos()) / 80_000_000 + 2;
     assertThat(pulses).hasSizeLessThanOrEqualTo((int) slots);
   }
@@ -125,7 +122,7 @@ class MarkLogTest {
     var entries = story.entries();
     var atOnce = marks(entries, entries.size());
 
-    assertThat(atOnce).anyMatch(mark -> mark.kind() == MessageEffect.Kind.APPLIED);
+    assertThat(atOnce).anyMatch(mark -> mark.kind() == MessageEffect.Kind.FLASH);
     for (var pulse = 1; pulse < 20; pulse++) {
       assertThat(marks(entries, pulse)).as("%d entries a pulse", pulse).isEqualTo(atOnce);
     }

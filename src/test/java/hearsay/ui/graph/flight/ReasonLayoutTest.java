@@ -74,6 +74,6 @@ class ReasonLayoutTest {
   }
 
   private static MessageEffect mark(MessageEffect.Kind kind, String from, String to, String words) {
-    return new MessageEffect(kind, new Link(from, to), 0.5, words, 0, 0, 0);
+    return new MessageEffect(kind, new Link(from, to), 0.5, words, 0, 0);
   }
 }
