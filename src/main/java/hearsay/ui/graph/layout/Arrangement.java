@@ -191,13 +191,17 @@ public record Arrangement(List<Seat> seats, int notes, double top, double right)
     var xs = centers.stream().mapToDouble(Point::x).summaryStatistics();
     var ys = centers.stream().mapToDouble(Point::y).summaryStatistics();
     var flatness = (xs.getMax() - xs.getMin()) / Math.max(1, ys.getMax() - ys.getMin());
-    return new Part(area, names, noFlatter(shape, Math.max(FLATTEST, flatness)));
+    return new Part(
+        area, names, noFlatter(shape, Math.max(FLATTEST, flatness), usual.metrics().dockHeight()));
   }
 
   /// Narrows a shape until its centres span at most `flatness` times as much width as height.
-  private static Shape noFlatter(Shape shape, double flatness) {
+  ///
+  /// @param dock how far the lowest cards may move up afterwards
+  private static Shape noFlatter(Shape shape, double flatness, double dock) {
     return (count, width, height, cell) -> {
-      var used = Math.min(width, cell.width() + flatness * Math.max(1, height - cell.height()));
+      var used =
+          Math.min(width, cell.width() + flatness * Math.max(1, height - cell.height() - dock));
       return shape.centers(count, used, height, cell).stream()
           .map(at -> new Point(at.x() + (width - used) / 2, at.y()))
           .toList();
