@@ -74,7 +74,7 @@ class QuorumClusterTest {
       assertThat(cluster.read("n2").join().status()).isEqualTo(Status.CONFIRMED);
       var split = cluster.journal().latest();
       assertThat(split.withoutQuorum(split.replicaCount() / 2 + 1))
-          .containsExactlyInAnyOrderElementsOf(split.groups().getLast().members());
+          .containsExactlyInAnyOrder("n4", "n5");
 
       cluster.linkEditor().healAll();
       awaitConverged(cluster, 2);

@@ -50,7 +50,7 @@ class NothingCoveredTest {
   private record Frame(List<Part> texts, List<Part> covers, List<String> cutShort) {}
 
   static LongStream seeds() {
-    return Sweep.IS_WHOLE ? Seeds.from(0, 44) : Seeds.from(0, 2).map(it -> 2 * it);
+    return Sweep.IS_WHOLE ? Seeds.from(0, 44) : Seeds.from(0, 2).map(it -> 18 * it);
   }
 
   @ParameterizedTest

@@ -95,7 +95,7 @@ public record Box(double x, double y, double width, double height) {
     var dx = Math.abs(target.x() - center.x());
     var dy = Math.abs(target.y() - center.y());
     var fraction = Math.min(width / 2 / Math.max(dx, 1e-9), height / 2 / Math.max(dy, 1e-9));
-    if (fraction >= 1) {
+    if (fraction >= 1 || (dx == 0 && dy == 0)) {
       return center;
     }
     var radius = Math.min(width, height) * CORNER;

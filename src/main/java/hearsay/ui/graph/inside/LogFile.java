@@ -32,9 +32,10 @@ record LogFile(long older, List<Stored> latest) {
   /// Whether the records show that a state has updates which the file lacks. An entry that only
   /// older records could have counts as written.
   boolean isBehind(ReplicaState memory) {
-    if (!(memory instanceof PnCounter all)) {
+    if (!memory.rule().type().hasHistory()) {
       return !latest.isEmpty() && latest.getLast().content().lacks(memory);
     }
+    var all = memory.history();
     var written =
         latest.stream()
             .map(it -> it.content().history())

@@ -7,7 +7,6 @@ import static hearsay.ui.model.narration.spread.SpreadNarrator.present;
 import static hearsay.ui.model.narration.spread.SpreadNarrator.updateName;
 
 import hearsay.base.text.Texts;
-import hearsay.engine.crdt.Rule;
 import hearsay.engine.node.InjectedBug;
 import hearsay.journal.sides.Group;
 import hearsay.journal.snapshot.ClusterSnapshot;
@@ -149,7 +148,7 @@ final class SpreadText {
 
   /// Whether anti-entropy is a PULL, which is what the ring on a card calls it.
   private boolean pulls() {
-    return now.rule() == Rule.VERSIONED;
+    return !now.rule().type().hasHistory();
   }
 
   /// Whether a versioned counter has overwritten the update on some nodes but not yet on all.
