@@ -62,14 +62,14 @@ record InsideClaims(Map<String, PlayedScene> scenes) {
   private void checkCut() {
     var cut = scenes.get("A link breaks");
     var link = new Link("n1", "n3");
-    for (int step = 1; step <= 4; step++) {
+    for (int step = 1; step <= 6; step++) {
       assertThat(cut.after(step).link(link).orElseThrow().openSockets()).isPositive();
     }
-    cut.answersIf(cut.value(2, "n3") == 0 && cut.value(3, "n3") == 1, "It arrives late");
-    assertThat(cut.after(7).link(link).orElseThrow().openSockets()).isZero();
+    cut.answersIf(cut.value(3, "n3") == 0 && cut.value(5, "n3") == 1, "It arrives late");
+    assertThat(cut.after(9).link(link).orElseThrow().openSockets()).isZero();
     cut.answersIf(
-        cut.after(5).waiting().stream().noneMatch(it -> it.link().equals(link)), "No, it is lost");
-    assertThat(cut.value(8, "n3")).isEqualTo(cut.value(4, "n1"));
+        cut.after(7).waiting().stream().noneMatch(it -> it.link().equals(link)), "No, it is lost");
+    assertThat(cut.value(10, "n3")).isEqualTo(cut.value(6, "n1"));
   }
 
   private void checkDiscovery() {

@@ -12,8 +12,10 @@ import hearsay.ui.graph.geometry.Box;
 import hearsay.ui.graph.legend.HighlightLegend;
 import hearsay.ui.graph.legend.Legend;
 import hearsay.ui.graph.legend.SeenSymbols;
+import hearsay.ui.graph.legend.SeenSymbols.Symbol;
 import hearsay.ui.graph.link.LinkFrame;
 import hearsay.ui.graph.model.BroadcastPaths;
+import hearsay.ui.graph.model.Fills;
 import hearsay.ui.graph.model.Highlights;
 import hearsay.ui.graph.style.Styles;
 import hearsay.ui.model.presentation.Concealed;
@@ -85,7 +87,14 @@ final class GraphNotes extends HBox {
   void showLegend(
       Journal journal, ClusterSnapshot now, ShownMessages shown, Presentation presentation) {
     var isSetupHidden = presentation.hides(Concealed.STATE);
-    legend.show(seen.drawn(now, journal, shown), now, isSetupHidden);
+    var symbols = seen.drawn(now, journal, shown);
+    boolean isFillHidden =
+        presentation.hides(Concealed.PROGRESS)
+            || (presentation.hides(Concealed.CONCLUSIONS) && Fills.tellLoss(now));
+    if (isFillHidden && symbols.remove(Symbol.FILL)) {
+      symbols.add(Symbol.HIDDEN_FILL);
+    }
+    legend.show(symbols, now, isSetupHidden);
   }
 
   /// Shows how many links and messages are drawn, if some are omitted, and names the tree's root or

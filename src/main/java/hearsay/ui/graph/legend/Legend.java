@@ -49,7 +49,7 @@ public final class Legend extends Pane {
 
   /// Creates the legend for an exported image or animation. It lists all symbols of the cluster.
   public static Region row(ClusterSnapshot cluster) {
-    var symbols = EnumSet.allOf(Symbol.class);
+    var symbols = EnumSet.complementOf(EnumSet.of(Symbol.HIDDEN_FILL));
     if (cluster.trackedRequests() == null) {
       symbols.remove(Symbol.REPLY);
     }
@@ -96,7 +96,9 @@ public final class Legend extends Pane {
   /// Lists the symbols of gossip in rounds. The moving messages follow the arrows, and need no
   /// item.
   private static List<Item> roundItems(Set<Symbol> seen, List<GossipMode> modes) {
-    var names = new ArrayList<>(List.of("fill", "spreading"));
+    var names =
+        new ArrayList<>(
+            List.of(seen.contains(Symbol.HIDDEN_FILL) ? "hidden" : "fill", "spreading"));
     if (modes.stream().anyMatch(GossipMode::stops)) {
       names.add("stopped");
     }
@@ -125,6 +127,7 @@ public final class Legend extends Pane {
   private static @Nullable Item item(Symbol symbol, @Nullable DataType type) {
     return switch (symbol) {
       case VERSION -> type == null ? null : version(type);
+      case HIDDEN_FILL -> new Item("hidden", "");
       case FILL -> type == null ? null : new Item("fill", "");
       case CUT -> new Item("cut", "×");
       case LOST -> new Item("lost", "");
@@ -137,7 +140,7 @@ public final class Legend extends Pane {
     return switch (symbol) {
       case VERSION ->
           sample.has(Kind.DELIVERED) ? new Item("delivered", "count", "(1, 0, 0)") : null;
-      case FILL, CUT, LOST, REPLY, REDUNDANT -> item(symbol, DataType.PN);
+      case FILL, HIDDEN_FILL, CUT, LOST, REPLY, REDUNDANT -> item(symbol, DataType.PN);
     };
   }
 

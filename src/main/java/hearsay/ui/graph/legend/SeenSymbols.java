@@ -24,6 +24,9 @@ public final class SeenSymbols {
   /// The legend's symbols, in its order. If the legend is too narrow, the last ones are left out.
   public enum Symbol {
     FILL,
+
+    /// Stands for [#FILL] while that is concealed, so that blank cards do not mislead.
+    HIDDEN_FILL,
     VERSION,
     CUT,
     LOST,

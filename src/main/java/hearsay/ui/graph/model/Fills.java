@@ -119,8 +119,13 @@ public final class Fills {
   }
 
   private Fill fill(List<Fill.Band> bands) {
-    var lost = snapshot.operations().lineages().lost();
-    return new Fill(bands, !lost.isEmpty() && lost.last() >= recent.firstNumber());
+    return new Fill(bands, tellLoss(snapshot));
+  }
+
+  /// See [Fill#tellsLoss].
+  public static boolean tellLoss(ClusterSnapshot now) {
+    var lost = now.operations().lineages().lost();
+    return !lost.isEmpty() && lost.last() >= now.recentUpdates().firstNumber();
   }
 
   /// @param hasEarlier whether the node holds the updates before the recent ones. After a restart

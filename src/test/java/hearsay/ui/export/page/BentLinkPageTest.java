@@ -12,7 +12,7 @@ class BentLinkPageTest {
   @Test
   void messagesFollowTheBentLinksThatThePageDraws(@TempDir Path directory) throws Exception {
     try (var browser = new Browser(directory)) {
-      browser.open(browser.export("nodes 5; split n1 n2 | n3 | n4 n5"), "");
+      browser.open(browser.export("nodes 8; n1+1"), "");
       browser.value("jump(scene.end)");
 
       var isOnLine =

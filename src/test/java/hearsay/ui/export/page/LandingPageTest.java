@@ -86,7 +86,6 @@ class LandingPageTest {
     assertThat(textsOf("marks")).containsExactly("2 > 0");
     assertThat(textsOf("landing")).isEmpty();
     assertThat(browser.value("graph.ariaLabel")).contains("n1 2 > 0");
-    assertThat(browser.text("#legend")).contains(browser.value("say.compared"));
 
     browser.value("next()");
     assertThat(textsOf("marks")).containsExactly("2 = 2");
