@@ -87,7 +87,7 @@ class PageExportTest {
             .as("links that are cut one way at bookmark %d", i)
             .isEqualTo("" + (cutOneWay(then) > 0));
         var sides = new MergeHistory(journal).at(then).apart().orElse(then).groups();
-        assertThat(reader.says("lines.querySelectorAll('rect[fill-opacity]').length"))
+        assertThat(reader.says("lines.querySelectorAll('rect[fill$=E9EDF1]').length"))
             .as("sides at bookmark %d", i)
             .isEqualTo("" + (sides.size() > 1 ? sides.size() : 0));
         for (var node : then.nodes().values()) {

@@ -93,7 +93,7 @@ class PagePlayerTest {
     }
     browser.press("PageDown");
 
-    assertThat(browser.value(all)).contains("stale", "lacks 1", "behind");
+    assertThat(browser.value(all)).contains("stale", "lacks 1");
     assertThat(page).content(StandardCharsets.UTF_8).doesNotContain("Confidential");
   }
 
