@@ -151,9 +151,9 @@ final class BroadcastTreeDisplay {
   }
 
   private static boolean isAlike(@Nullable NodeSnapshot one, @Nullable NodeSnapshot other) {
-    return one == null || other == null
+    return (one == null || other == null)
         ? Objects.equals(one, other)
-        : one.isDown() == other.isDown() && one.state().equals(other.state());
+        : (one.isDown() == other.isDown() && one.state().equals(other.state()));
   }
 
   private boolean changesTree(JournalEntry entry) {
