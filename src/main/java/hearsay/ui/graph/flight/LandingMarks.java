@@ -182,6 +182,8 @@ public final class LandingMarks {
     paint(surface, _ -> 1, List.of());
   }
 
+  /// Paints the marks while the clock runs.
+  ///
   /// @param opacity that of what a landing has left in a dock, from 0 to 1
   /// @param docked the places of the messages that have docked since, to which remarks give way
   public void paint(Surface surface, ToDoubleFunction<Token> opacity, List<Box> docked) {

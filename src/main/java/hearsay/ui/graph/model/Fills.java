@@ -56,6 +56,8 @@ public final class Fills {
     authors = NodeNames.sorted(recent.authors());
   }
 
+  /// Returns the fill of a node's card.
+  ///
   /// @param node with the state that its card shows, which during a replay is not yet its own
   public Fill of(NodeSnapshot node) {
     // An external node may report a value without sending the entries that add up to it.
