@@ -87,7 +87,7 @@ record Seating(List<Seat> seats) {
 
   /// Seats the given sides. Sides that have joined take the seat of the largest. If a side has
   /// divided, its fragments share its place in the order in which they usually stand. Letters
-  /// change only if there is a new side, and then all are given anew.
+  /// change only if there is a new side, and then all are reassigned.
   ///
   /// @param shown the index of each node's side until now; if empty, the largest fragment stands
   ///   first

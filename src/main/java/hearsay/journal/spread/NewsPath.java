@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Follows the update that last changed a node backwards through a journal, to its author. Unlike a
-/// [Rumour], it needs no known update to start from, and sees that a restarted node heard it anew.
+/// [Rumour], it needs no known update to start from, and sees that a restarted node heard it again.
 public final class NewsPath {
   private final List<Link> links = new ArrayList<>();
 
